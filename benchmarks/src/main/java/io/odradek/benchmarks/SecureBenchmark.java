@@ -1,69 +1,67 @@
 package io.odradek.benchmarks;
 
-import io.odradek.benchmarks.load.ApacheTools;
-import io.odradek.benchmarks.load.ApacheTools.Stream;
 import io.odradek.benchmarks.load.CpuTime;
+import io.odradek.benchmarks.load.WarmClients;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.SealedListener;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.function.DoubleSupplier;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
  * What the same load costs the nodes for a super user in plain, for one who has logged in and needs ACLs, and for one whose
  * connections are encrypted, too; and what a log-in costs.
  *
- * @param seconds how long a load takes one who writes {@code PER_SECOND}
+ * @param seconds about how long each user writes in a round
  */
 record SecureBenchmark(int seconds) implements Benchmark {
-    private static final int PER_SECOND = 40_000;
-    private static final int WARM_UP_RUNS = 2;
     private static final int LOGINS = 300;
-    private static final Stream STREAM = new Stream("sealed", 1_000, List.of("acks=all"));
-    private static final Map<String, String> TOPIC =
+    private static final String TOPIC = "sealed";
+    private static final int RECORD_BYTES = 1_000;
+    private static final Map<String, String> TOPIC_SETTINGS =
             Map.of("min.insync.replicas", "2", "retention.bytes", "1000000000");
 
-    /** Each user writes and reads this often, and they take turns: what the computer does beside it falls on all of them. */
-    private static final int TURNS = 4;
+    /** Users take many short turns, in changing order: what the computer does beside it falls on all of them. */
+    private static final int TURNS_PER_SECOND = 3;
 
-    /** In each turn: one is over in a second, and would be nothing but its beginning. */
-    private static final int READS = 2;
+    private static final int WRITTEN_IN_A_TURN = 10_000;
+    private static final int READ_IN_A_TURN = 100_000;
 
     /** Who uses the cluster, and what was measured of it so far. */
-    private record User(String how, ApacheTools tools, Sum written, Sum read) {
-        User(String how, ApacheTools tools) {
-            this(how, tools, new Sum(), new Sum());
+    private record User(String how, WarmClients clients, Sum written, Sum read) {
+        User(String how, Properties settings) {
+            this(how, new WarmClients(settings, TOPIC), new Sum(), new Sum());
         }
     }
 
-    /** Of several runs; confined to the benchmark's thread. */
+    private interface Load {
+        void run() throws Exception;
+    }
+
+    /** Of several turns; confined to the benchmark's thread. */
     private static final class Sum {
-        private double rates;
+        private long nanos;
         private double cpuSeconds;
         private long records;
-        private int runs;
 
-        private void add(ProcessCluster cluster, long count, DoubleSupplier run) {
+        private void add(ProcessCluster cluster, long count, Load load) throws Exception {
             CpuTime before = CpuTime.of(cluster);
-            rates += run.getAsDouble();
+            long began = System.nanoTime();
+            load.run();
+            nanos += System.nanoTime() - began;
             cpuSeconds += CpuTime.of(cluster).since(before).sum();
             records += count;
-            runs++;
         }
 
         private void tell(Turn turn, String what) {
-            turn.add(what, Unit.RECORDS_PER_SECOND, rates / runs);
-            turn.add(
-                    what + ": all nodes",
-                    Unit.CPU_SECONDS_PER_GB,
-                    cpuSeconds / (records * (STREAM.recordBytes() / 1e9)));
+            turn.add(what, Unit.RECORDS_PER_SECOND, records / (nanos / 1e9));
+            turn.add(what + ": all nodes", Unit.CPU_SECONDS_PER_GB, cpuSeconds / (records * (RECORD_BYTES / 1e9)));
         }
     }
 
@@ -72,11 +70,7 @@ record SecureBenchmark(int seconds) implements Benchmark {
         var sealed = SealedListener.with(
                 Path.of("benchmarks/target/keys"), new Distribution(Path.of("deploy/target/odradek")));
         var cluster = turn.warm(sealed.settings(), warm -> warmUp(warm, sealed));
-        List<User> users = users(cluster, sealed);
-        for (int i = 0; i < TURNS; i++) {
-            users.forEach(this::use);
-        }
-        for (User user : users) {
+        for (User user : use(cluster, sealed)) {
             user.written.tell(turn, user.how + ", write");
             user.read.tell(turn, user.how + ", read");
         }
@@ -85,44 +79,50 @@ record SecureBenchmark(int seconds) implements Benchmark {
         turn.add("a log-in", Unit.CPU_MS, CpuTime.of(cluster).since(before).sum() * 1_000 / LOGINS);
     }
 
-    private void use(User user) {
-        ApacheTools tools = user.tools;
-        long records = (long) PER_SECOND * seconds;
-        user.written.add(
-                tools.cluster(), records, () -> tools.produce(STREAM, records).perSecond());
-        for (int i = 0; i < READS; i++) {
-            user.read.add(
-                    tools.cluster(),
-                    records,
-                    () -> tools.consume(STREAM.topic(), records).perSecond());
+    private List<User> use(ProcessCluster cluster, SealedListener listener) throws Exception {
+        List<User> users = List.of(
+                new User("plain", settings(listener, "PLAINTEXT", cluster.bootstrap())),
+                new User("SCRAM and ACLs", settings(listener, "SASL_PLAINTEXT", SealedListener.inPlain(cluster))),
+                new User("SCRAM, TLS and ACLs", settings(listener, "SASL_SSL", SealedListener.bootstrap(cluster))));
+        try {
+            for (User user : users) {
+                user.clients.write(WRITTEN_IN_A_TURN, RECORD_BYTES);
+                user.clients.read(WRITTEN_IN_A_TURN);
+            }
+            List<User> order = new ArrayList<>(users);
+            for (int i = 0; i < TURNS_PER_SECOND * seconds; i++) {
+                Collections.rotate(order, 1);
+                for (User user : order) {
+                    user.written.add(
+                            cluster, WRITTEN_IN_A_TURN, () -> user.clients.write(WRITTEN_IN_A_TURN, RECORD_BYTES));
+                    user.read.add(cluster, READ_IN_A_TURN, () -> user.clients.read(READ_IN_A_TURN));
+                }
+            }
+        } finally {
+            users.forEach(user -> user.clients.close());
         }
+        return users;
     }
 
-    private static List<User> users(ProcessCluster cluster, SealedListener listener) throws IOException {
-        Path inPlain = listener.keys().resolve("client-in-plain.properties");
-        Files.writeString(inPlain, Files.readString(listener.client()).replace("SASL_SSL", "SASL_PLAINTEXT"));
-        return List.of(
-                new User("plain", new ApacheTools(cluster)),
-                new User("SCRAM and ACLs", tools(cluster, SealedListener.inPlain(cluster), inPlain)),
-                new User("SCRAM, TLS and ACLs", tools(cluster, SealedListener.bootstrap(cluster), listener.client())));
-    }
-
-    private static ApacheTools tools(ProcessCluster cluster, String bootstrap, Path settings) {
-        return new ApacheTools(cluster, bootstrap, List.of("--command-config", settings.toString()));
+    private static Properties settings(SealedListener listener, String protocol, String bootstrap) {
+        Properties settings = listener.clientSettings();
+        settings.put("security.protocol", protocol);
+        settings.put("bootstrap.servers", bootstrap);
+        return settings;
     }
 
     private void warmUp(ProcessCluster cluster, SealedListener listener) throws Exception {
         listener.admit(cluster);
-        cluster.createTopic(STREAM.topic(), 1, 3, TOPIC);
-        for (int run = 0; run < WARM_UP_RUNS; run++) {
-            users(cluster, listener).forEach(this::use);
-            logIn(cluster, listener);
+        cluster.createTopic(TOPIC, 1, 3, TOPIC_SETTINGS);
+        try (var first = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC)) {
+            first.write(READ_IN_A_TURN, RECORD_BYTES);
         }
+        logIn(cluster, listener);
+        use(cluster, listener);
     }
 
     private static void logIn(ProcessCluster cluster, SealedListener listener) throws Exception {
-        Properties settings = listener.clientSettings();
-        settings.put("bootstrap.servers", SealedListener.bootstrap(cluster));
+        Properties settings = settings(listener, "SASL_SSL", SealedListener.bootstrap(cluster));
         for (int login = 0; login < LOGINS; login++) {
             try (Admin admin = Admin.create(settings)) {
                 admin.describeCluster().clusterId().get();
