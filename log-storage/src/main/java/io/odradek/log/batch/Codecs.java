@@ -24,11 +24,14 @@ final class Codecs {
 
     private static final int STEP = 16 * 1024;
 
+    /** Whatever a caller allows: a megabyte can unpack to a gigabyte, and an array that grows is there twice for a moment. */
+    private static final long UNPACKED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+
     private Codecs() {}
 
     /**
      * Unpacks {@code packed}; throws {@link MalformedRecordException} when it is damaged or yields
-     * more than {@code maxBytes}.
+     * more than {@code maxBytes} or a quarter of the heap.
      */
     static ByteBuffer unpack(Compression codec, ByteBuffer packed, int maxBytes) {
         return unpack(codec, packed, maxBytes, true);
@@ -39,7 +42,8 @@ final class Codecs {
         return unpack(codec, packed, maxBytes, magic != MessageFormat.MAGIC_V0);
     }
 
-    private static ByteBuffer unpack(Compression codec, ByteBuffer packed, int maxBytes, boolean lz4DescriptorChecked) {
+    private static ByteBuffer unpack(Compression codec, ByteBuffer packed, int allowed, boolean lz4DescriptorChecked) {
+        int maxBytes = (int) Math.min(allowed, UNPACKED_BYTES_MAX);
         try {
             return switch (codec) {
                 case NONE -> packed.slice();

@@ -2,12 +2,9 @@ package io.odradek.log.batch;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the records of one batch, unpacking it when it is compressed. For coordinators, tools,
@@ -66,44 +63,12 @@ public final class RecordIterator implements Iterator<LogRecord> {
         in.get(); // attributes, unused
         long timestamp = baseTimestamp + Varints.readLong(in);
         long offset = baseOffset + Varints.readInt(in);
-        ByteBuffer key = field();
-        ByteBuffer value = field();
-        List<LogRecord.Header> headers = headers();
+        ByteBuffer key = Varints.readField(in);
+        ByteBuffer value = Varints.readField(in);
+        List<LogRecord.Header> headers = RecordHeaders.read(in);
         if (in.position() != end) {
             throw new MalformedRecordException("record " + offset + " does not end where its size says");
         }
         return new LogRecord(offset, appendTime ? appendTimestamp : timestamp, key, value, headers);
-    }
-
-    private List<LogRecord.Header> headers() {
-        int count = Varints.readInt(in);
-        if (count < 0 || count > in.remaining()) {
-            throw new MalformedRecordException("a record with " + count + " headers");
-        }
-        if (count == 0) {
-            return List.of();
-        }
-        List<LogRecord.Header> headers = new ArrayList<>(Math.min(count, 16));
-        for (int i = 0; i < count; i++) {
-            ByteBuffer key = field();
-            if (key == null) {
-                throw new MalformedRecordException("a header without a key");
-            }
-            headers.add(new LogRecord.Header(StandardCharsets.UTF_8.decode(key).toString(), field()));
-        }
-        return headers;
-    }
-
-    private @Nullable ByteBuffer field() {
-        int length = Varints.readInt(in);
-        if (length < 0) {
-            return null;
-        }
-        if (length > in.remaining()) {
-            throw new MalformedRecordException("a field of " + length + " bytes with " + in.remaining() + " left");
-        }
-        ByteBuffer field = in.slice(in.position(), length);
-        in.position(in.position() + length);
-        return field;
     }
 }

@@ -2,6 +2,7 @@ package io.odradek.log.batch;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Zig-zag variable-length integers, as records of format 2 use them. */
 final class Varints {
@@ -46,5 +47,21 @@ final class Varints {
             rest >>>= 7;
         }
         out.put((byte) rest);
+    }
+
+    /** Bytes behind their length, shared with {@code in}; null where the length is negative. */
+    static @Nullable ByteBuffer readField(ByteBuffer in) {
+        int length = skipField(in);
+        return length < 0 ? null : in.slice(in.position() - length, length);
+    }
+
+    /** Passes over such bytes, and returns their length. */
+    static int skipField(ByteBuffer in) {
+        int length = readInt(in);
+        if (length > in.remaining()) {
+            throw new MalformedRecordException("a field of " + length + " bytes with " + in.remaining() + " left");
+        }
+        in.position(in.position() + Math.max(0, length));
+        return length;
     }
 }

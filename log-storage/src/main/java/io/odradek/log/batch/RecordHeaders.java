@@ -1,0 +1,60 @@
+package io.odradek.log.batch;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.AbstractList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The headers of a record, made into objects one by one for who asks: each takes fifty times the two bytes that it may be, and a
+ * small compressed batch can hold millions. Iterate over it, for {@link #get} begins at the first. Immutable.
+ */
+final class RecordHeaders extends AbstractList<LogRecord.Header> {
+    private final ByteBuffer bytes;
+    private final int count;
+
+    private RecordHeaders(ByteBuffer bytes, int count) {
+        this.bytes = bytes;
+        this.count = count;
+    }
+
+    /** Checks those at the position of {@code in}, and moves it behind them. */
+    static List<LogRecord.Header> read(ByteBuffer in) {
+        int count = Varints.readInt(in);
+        if (count < 0 || count > in.remaining()) {
+            throw new MalformedRecordException("a record with " + count + " headers");
+        }
+        int start = in.position();
+        for (int i = 0; i < count; i++) {
+            if (Varints.skipField(in) < 0) {
+                throw new MalformedRecordException("a header without a key");
+            }
+            Varints.skipField(in);
+        }
+        return count == 0 ? List.of() : new RecordHeaders(in.slice(start, in.position() - start), count);
+    }
+
+    @Override
+    public int size() {
+        return count;
+    }
+
+    @Override
+    public LogRecord.Header get(int index) {
+        return stream().skip(Objects.checkIndex(index, count)).findFirst().orElseThrow();
+    }
+
+    @Override
+    public Iterator<LogRecord.Header> iterator() {
+        ByteBuffer in = bytes.duplicate();
+        return Stream.generate(() -> next(in)).limit(count).iterator();
+    }
+
+    private static LogRecord.Header next(ByteBuffer in) {
+        ByteBuffer key = Objects.requireNonNull(Varints.readField(in), "checked by read");
+        return new LogRecord.Header(StandardCharsets.UTF_8.decode(key).toString(), Varints.readField(in));
+    }
+}
