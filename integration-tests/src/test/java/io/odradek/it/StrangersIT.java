@@ -1,6 +1,8 @@
 package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.ClusterSpec;
@@ -23,15 +25,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import java.util.zip.GZIPOutputStream;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidRegularExpression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -205,6 +216,34 @@ final class StrangersIT {
         return times.get(times.size() * 99 / 100);
     }
 
+    /** Small requests that would each fill the heap of a node that did all they ask for. */
+    private static void askWhatTakesMuchMemory(ProcessCluster cluster) throws Exception {
+        Header[] headers = new Header[3_000_000];
+        Arrays.fill(headers, new RecordHeader("", new byte[0]));
+        cluster.createTopic("headers", 1, 1, Map.of());
+        var bytes = new ByteArraySerializer();
+        try (var producer = new KafkaProducer<>(
+                cluster.client(Map.of("compression.type", "gzip", "max.request.size", "10000000")), bytes, bytes)) {
+            producer.send(new ProducerRecord<byte[], byte[]>("headers", 0, null, null, List.of(headers)))
+                    .get();
+        }
+        for (String topic : List.of(PACKED, "headers")) {
+            var partition = new TopicPartition(topic, 0);
+            assertEquals(
+                    0,
+                    cluster.admin()
+                            .listOffsets(Map.of(partition, OffsetSpec.forTimestamp(0)))
+                            .partitionResult(partition)
+                            .get()
+                            .offset());
+        }
+        var billion = new ListTransactionsOptions().filterOnTransactionalIdPattern("((a{1000}){1000}){1000}");
+        var refused = assertThrows(
+                ExecutionException.class,
+                cluster.admin().listTransactions(billion).all()::get);
+        assertInstanceOf(InvalidRegularExpression.class, refused.getCause());
+    }
+
     private static long mostMemoryKb(long pid) throws IOException {
         return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
                 .filter(line -> line.startsWith("VmHWM:"))
@@ -243,16 +282,18 @@ final class StrangersIT {
                         "%d strangers of each kind; p99 of others: %.1f ms without them%n".formatted(OF_EACH, before));
                 var ports = cluster.node(1).config();
                 for (Kind kind : kinds(ports.kafkaPort(), ports.controllerPort(), sasl, tls)) {
-                    var strangers = new Thread(() -> {
+                    var strangers = CompletableFuture.runAsync(() -> {
                         try {
                             come(kind);
                         } catch (IOException e) {
                             throw new UncheckedIOException(e);
                         }
                     });
-                    strangers.start();
-                    report.append("  %.1f ms: %s%n".formatted(p99(timed, strangers::isAlive), kind.name));
+
+                    report.append("  %.1f ms: %s%n".formatted(p99(timed, () -> !strangers.isDone()), kind.name));
+                    strangers.get();
                 }
+                askWhatTakesMuchMemory(cluster);
                 Verdict verdict = Verdict.of(steady.finish(), TopicReader.readAll(client, TOPIC, 1));
                 long memory = mostMemoryKb(cluster.node(1).pid());
                 System.out.println("StrangersIT: " + report + "  memory: " + (memory >> 10) + " MiB; " + verdict);

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.txn;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
+import io.odradek.broker.regex.BoundedRegex;
 import io.odradek.wire.message.ListTransactionsRequest;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class TransactionFilter {
     private final @Nullable Pattern ids;
 
     /**
-     * @throws IllegalArgumentException if the request's pattern is no regular expression
+     * @throws IllegalArgumentException if the request's pattern is no regular expression, or too large a one
      */
     public TransactionFilter(ListTransactionsRequest request) {
         this.unknownStates = request.stateFilters().stream()
@@ -26,11 +26,7 @@ public final class TransactionFilter {
         this.producerIds = Set.copyOf(request.producerIdFilters());
         this.longerThanMs = request.durationFilter();
         @Nullable String pattern = request.transactionalIdPattern();
-        try {
-            this.ids = pattern == null || pattern.isEmpty() ? null : Pattern.compile(pattern);
-        } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        this.ids = pattern == null || pattern.isEmpty() ? null : BoundedRegex.compile(pattern);
     }
 
     /** The names that no state has. */

@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.regex.BoundedRegex;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.ImageDelta;
@@ -65,16 +65,10 @@ final class Regexes {
     }
 
     private static Pattern compile(String regex) {
-        RegexSize.check(regex);
         try {
-            return Pattern.compile(regex);
-        } catch (PatternSyntaxException e) {
-            throw new GroupException(
-                    ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    "SubscribedTopicRegex '"
-                            + regex
-                            + "' is not a regular expression in RE2 syntax: "
-                            + e.getDescription());
+            return BoundedRegex.compile(regex);
+        } catch (IllegalArgumentException e) {
+            throw new GroupException(ErrorCode.INVALID_REGULAR_EXPRESSION, "SubscribedTopicRegex " + e.getMessage());
         }
     }
 

@@ -1,7 +1,5 @@
-package io.odradek.broker.coordinator.group.consumer;
+package io.odradek.broker.regex;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -28,19 +26,8 @@ final class RegexSize {
         this.regex = regex;
     }
 
-    /**
-     * @throws GroupException INVALID_REGULAR_EXPRESSION
-     */
-    static void check(String regex) {
-        if (regex.length() > MAX_COST || !new RegexSize(regex).isModest()) {
-            String shown = regex.length() > 100 ? regex.substring(0, 100) + "…" : regex;
-            throw new GroupException(
-                    ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    "SubscribedTopicRegex '"
-                            + shown
-                            + "' is too large: use * or + in place of counted repeats, a list of"
-                            + " topics in place of many choices, or several consumers");
-        }
+    static boolean isModest(String regex) {
+        return regex.length() <= MAX_COST && new RegexSize(regex).isModest();
     }
 
     private boolean isModest() {
@@ -57,6 +44,9 @@ final class RegexSize {
     private int take(int i) {
         switch (regex.charAt(i)) {
             case '\\' -> {
+                if (regex.startsWith("\\Q", i)) {
+                    return quoted(i + 2);
+                }
                 atom();
                 return i + 1;
             }
@@ -65,6 +55,10 @@ final class RegexSize {
                 return endOfClass(i);
             }
             case '(' -> {
+                int flags = skip(i + 1, "?imsU-");
+                if (regex.startsWith("(?", i) && regex.startsWith(")", flags)) {
+                    return flags; // No group: a repeat behind it is of what came before.
+                }
                 open.push(cost);
                 cost = FORK;
                 run = 0;
@@ -80,13 +74,34 @@ final class RegexSize {
                 run = 0;
             }
             case '{' -> {
+                int end = skip(i + 1, "0123456789,");
                 long repeats = repeats(i) - 1;
                 cost = Math.min(MAX_COST + 1, cost + last * repeats);
+                last *= repeats + 1;
                 run += repeats;
+                return regex.startsWith("}", end) ? end : i;
             }
             default -> atom();
         }
         return i;
+    }
+
+    /** Where the first letter is that is none of these. */
+    private int skip(int from, String letters) {
+        int i = from;
+        while (i < regex.length() && letters.indexOf(regex.charAt(i)) >= 0) {
+            i++;
+        }
+        return i;
+    }
+
+    /** Counts letters that stand for themselves, brackets too, and returns where they end. */
+    private int quoted(int from) {
+        int i = from;
+        for (; i < regex.length() && !regex.startsWith("\\E", i); i++) {
+            atom();
+        }
+        return i + 1;
     }
 
     private void atom() {
@@ -101,9 +116,9 @@ final class RegexSize {
             i++;
         }
         // A bracket that comes first stands for itself.
-        i++;
-        while (i < regex.length() && regex.charAt(i) != ']') {
-            i += regex.charAt(i) == '\\' ? 2 : 1;
+        for (int first = i; i < regex.length() && (i == first || regex.charAt(i) != ']'); ) {
+            int named = regex.startsWith("[:", i) ? regex.indexOf(":]", i) : -1;
+            i = named > 0 ? named + 2 : i + (regex.charAt(i) == '\\' ? 2 : 1);
         }
         return i;
     }
