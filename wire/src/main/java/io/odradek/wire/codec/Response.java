@@ -1,6 +1,7 @@
 package io.odradek.wire.codec;
 
 import io.odradek.wire.api.ApiKey;
+import java.util.function.IntConsumer;
 
 /** The body of a response. */
 public interface Response extends Message {
@@ -15,4 +16,7 @@ public interface Response extends Message {
     default Response throttled(int milliseconds) {
         return this;
     }
+
+    /** Tells its own error code and those of its topics, partitions and other parts; 0, too. */
+    default void errorCodes(IntConsumer each) {}
 }

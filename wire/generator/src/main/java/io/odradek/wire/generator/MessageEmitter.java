@@ -57,6 +57,9 @@ final class MessageEmitter {
                     .line("}")
                     .blank();
         }
+        if (spec.kind() == Spec.Kind.RESPONSE) {
+            new ErrorsEmitter(java, spec).emit();
+        }
         if (spec.kind() == Spec.Kind.COORDINATOR_KEY) {
             java.line("public static final short TYPE = " + spec.apiKey() + ";")
                     .blank()
