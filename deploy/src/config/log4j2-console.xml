@@ -8,5 +8,6 @@
     <Root level="${env:KAFKA_LOG4J_ROOT_LOGLEVEL:-info}"><AppenderRef ref="console"/></Root>
     <Logger name="io.grpc" level="warn"/>
     <Logger name="io.netty" level="warn"/>
+    <Logger name="org.apache.kafka" level="warn"/>
   </Loggers>
 </Configuration>

@@ -23,5 +23,6 @@
     <Root level="info"><AppenderRef ref="console"/><AppenderRef ref="later"/></Root>
     <Logger name="io.grpc" level="warn"/>
     <Logger name="io.netty" level="warn"/>
+    <Logger name="org.apache.kafka" level="warn"/>
   </Loggers>
 </Configuration>

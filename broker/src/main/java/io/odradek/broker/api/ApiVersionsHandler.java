@@ -13,12 +13,12 @@ import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.ApiVersionsResponse.ApiVersion;
 import io.odradek.wire.message.ApiVersionsResponse.FinalizedFeatureKey;
 import io.odradek.wire.message.ApiVersionsResponse.SupportedFeatureKey;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     private final MetadataView metadata;
     private final String clusterId;
     private final int nodeId;
-    private final List<ApiVersion> served;
+    private final List<ApiHandler<?>> others;
 
     /**
      * @param others every other handler of the same port
@@ -40,17 +40,19 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         this.metadata = metadata;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
-        List<ApiVersion> all = new ArrayList<>();
-        for (ApiHandler<?> handler : others) {
-            all.add(version(handler.key(), handler.minVersion(), handler.maxVersion()));
-        }
-        all.add(version(key(), minVersion(), maxVersion()));
-        all.sort(Comparator.comparingInt(ApiVersion::apiKey));
-        served = List.copyOf(all);
+        this.others = List.copyOf(others);
     }
 
-    private static ApiVersion version(ApiKey key, short min, short max) {
-        return new ApiVersion(key.id(), min, max);
+    private List<ApiVersion> offered() {
+        return Stream.concat(others.stream(), Stream.of(this))
+                .filter(ApiHandler::isOffered)
+                .map(ApiVersionsHandler::versions)
+                .sorted(Comparator.comparingInt(ApiVersion::apiKey))
+                .toList();
+    }
+
+    private static ApiVersion versions(ApiHandler<?> handler) {
+        return new ApiVersion(handler.key().id(), handler.minVersion(), handler.maxVersion());
     }
 
     @Override
@@ -91,7 +93,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     private ApiVersionsResponse answer(short version) {
         ClusterImage image = metadata.current();
         return ApiVersionsResponse.builder()
-                .apiKeys(served)
+                .apiKeys(offered())
                 .supportedFeatures(Features.SUPPORTED.stream()
                         .map(f -> new SupportedFeatureKey(
                                 f.name(),
@@ -117,9 +119,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     public Optional<Response> unsupportedVersion() {
         return Optional.of(ApiVersionsResponse.builder()
                 .errorCode(ErrorCode.UNSUPPORTED_VERSION.code())
-                .apiKeys(served.stream()
-                        .filter(v -> v.apiKey() == ApiKey.API_VERSIONS.id())
-                        .toList())
+                .apiKeys(List.of(versions(this)))
                 .build());
     }
 

@@ -6,10 +6,10 @@ import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.replica.FutureReplica;
 import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaSizes;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.log.io.Disk;
-import io.odradek.log.partition.LogException;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,9 +43,6 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
     private static final long UNKNOWN_BYTES = -1;
     private static final short WHOLE_ERROR = 3;
     private static final short UNKNOWN = ErrorCode.UNKNOWN_SERVER_ERROR.code();
-
-    /** What a shard says. */
-    private record Answer(List<Sized> sizes, List<FutureReplica> futures) {}
 
     private record Sized(Path directory, String topic, DescribeLogDirsPartition partition) {}
 
@@ -76,14 +74,14 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
     @Override
     public void handle(RequestContext context, DescribeLogDirsRequest request, Responder responder) {
         @Nullable Map<String, Set<Integer>> wanted = wanted(request);
-        var _ = replicas.gather(part -> new Answer(sizes(part, wanted), futures(part, wanted)))
-                .whenCompleteAsync(
-                        (sizes, failure) -> responder.reply(
-                                failure == null
-                                        ? response(sizes)
-                                        : new DescribeLogDirsResponse(
-                                                0, context.apiVersion() >= WHOLE_ERROR ? UNKNOWN : 0, List.of())),
-                        io);
+        var _ = ReplicaSizes.of(
+                        replicas,
+                        replica -> has(wanted, replica.topic(), replica.key().partition()),
+                        DescribeLogDirsHandler::sized)
+                .thenCombineAsync(replicas.gather(part -> futures(part, wanted)), this::response, io)
+                .exceptionally(_ ->
+                        new DescribeLogDirsResponse(0, context.apiVersion() >= WHOLE_ERROR ? UNKNOWN : 0, List.of()))
+                .thenAccept(responder::reply);
     }
 
     /** Null: all. */
@@ -99,49 +97,25 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
         return wanted;
     }
 
-    private static List<Sized> sizes(ShardReplicas part, @Nullable Map<String, Set<Integer>> wanted) {
-        List<Sized> sizes = new ArrayList<>();
-        for (PartitionAccess access : part.all()) {
-            int index = access.key().partition();
-            if (wanted != null && !wanted.getOrDefault(access.topic(), Set.of()).contains(index)) {
-                continue;
-            }
-            @Nullable Path directory = access.log().directory().getParent();
-            if (directory == null) {
-                continue;
-            }
-            sizes.add(new Sized(
-                    directory,
-                    access.topic(),
-                    new DescribeLogDirsPartition(
-                            index,
-                            size(access),
-                            Math.max(
-                                    0,
-                                    access.replica().highWatermark()
-                                            - access.log().logEndOffset()),
-                            false)));
-        }
-        return sizes;
+    private static boolean has(@Nullable Map<String, Set<Integer>> wanted, String topic, int partition) {
+        return wanted == null || wanted.getOrDefault(topic, Set.of()).contains(partition);
+    }
+
+    private static Sized sized(PartitionAccess access, long bytes) {
+        long lag = Math.max(0, access.replica().highWatermark() - access.log().logEndOffset());
+        return new Sized(
+                Objects.requireNonNull(access.log().directory().getParent(), "a log is in a log directory"),
+                access.topic(),
+                new DescribeLogDirsPartition(access.key().partition(), bytes, lag, false));
     }
 
     private static List<FutureReplica> futures(ShardReplicas part, @Nullable Map<String, Set<Integer>> wanted) {
         return part.futures().stream()
-                .filter(f -> wanted == null
-                        || wanted.getOrDefault(f.topic(), Set.of()).contains(f.partition()))
+                .filter(f -> has(wanted, f.topic(), f.partition()))
                 .toList();
     }
 
-    private static long size(PartitionAccess access) {
-        try {
-            return access.log().sizeInBytes();
-        } catch (LogException e) {
-            LOG.warn("The size of {} cannot be told.", access.key(), e);
-            return UNKNOWN_BYTES;
-        }
-    }
-
-    private DescribeLogDirsResponse response(List<Answer> answers) {
+    private DescribeLogDirsResponse response(List<Sized> sizes, List<List<FutureReplica>> futures) {
         Map<Path, Map<String, List<DescribeLogDirsPartition>>> byDirectory = new TreeMap<>();
         Map<UUID, Path> paths = new HashMap<>();
         Set<Path> offline = new TreeSet<>();
@@ -153,32 +127,31 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
                 offline.add(state.path());
             }
         }
-        for (Answer answer : answers) {
-            for (FutureReplica future : answer.futures) {
-                @Nullable Path path = paths.get(future.directory());
-                if (path != null) {
-                    byDirectory
-                            .computeIfAbsent(path, _ -> new TreeMap<>())
-                            .computeIfAbsent(future.topic(), _ -> new ArrayList<>())
-                            .add(new DescribeLogDirsPartition(
-                                    future.partition(), future.sizeInBytes(), future.lag(), true));
-                }
-            }
-            for (Sized sized : answer.sizes) {
-                if (!offline.contains(sized.directory)) {
-                    byDirectory
-                            .computeIfAbsent(sized.directory, _ -> new TreeMap<>())
-                            .computeIfAbsent(sized.topic, _ -> new ArrayList<>())
-                            .add(sized.partition);
-                }
+        for (FutureReplica future : futures.stream().flatMap(List::stream).toList()) {
+            @Nullable Path path = paths.get(future.directory());
+            if (path != null) {
+                byDirectory
+                        .computeIfAbsent(path, _ -> new TreeMap<>())
+                        .computeIfAbsent(future.topic(), _ -> new ArrayList<>())
+                        .add(new DescribeLogDirsPartition(
+                                future.partition(), future.sizeInBytes(), future.lag(), true));
             }
         }
+        for (Sized sized : sizes) {
+            if (!offline.contains(sized.directory)) {
+                byDirectory
+                        .computeIfAbsent(sized.directory, _ -> new TreeMap<>())
+                        .computeIfAbsent(sized.topic, _ -> new ArrayList<>())
+                        .add(sized.partition);
+            }
+        }
+        List<Path> cordoned =
+                replicas.directories().cordoned().stream().map(paths::get).toList();
         List<DescribeLogDirsResult> results = new ArrayList<>();
         byDirectory.forEach((path, topics) -> {
             List<DescribeLogDirsTopic> list = new ArrayList<>();
             topics.forEach((name, parts) -> list.add(new DescribeLogDirsTopic(name, parts)));
-            results.add(new DescribeLogDirsResult(
-                    ErrorCode.NONE.code(), path.toAbsolutePath().toString(), list, UNKNOWN_BYTES, usable(path), false));
+            results.add(online(path, list, cordoned.contains(path)));
         });
         for (Path path : offline) {
             results.add(new DescribeLogDirsResult(
@@ -192,13 +165,17 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
         return new DescribeLogDirsResponse(0, ErrorCode.NONE.code(), results);
     }
 
-    private long usable(Path path) {
+    private DescribeLogDirsResult online(Path path, List<DescribeLogDirsTopic> topics, boolean cordoned) {
+        long total = UNKNOWN_BYTES;
+        long usable = UNKNOWN_BYTES;
         try {
-            return disk.usableBytes(path);
+            usable = disk.usableBytes(path);
+            total = disk.totalBytes(path);
         } catch (IOException e) {
             LOG.warn("The room left in {} cannot be told.", path, e);
-            return UNKNOWN_BYTES;
         }
+        return new DescribeLogDirsResult(
+                ErrorCode.NONE.code(), path.toAbsolutePath().toString(), topics, total, usable, cordoned);
     }
 
     @Override

@@ -54,12 +54,7 @@ public final class Forwarder {
      * @param then called on the control shard
      */
     void forward(RequestContext context, Request request, short version, long timeoutMs, Consumer<Outcome> then) {
-        ByteBuffer body = ByteBuffer.allocate(request.size(version));
-        request.write(new WireWriter(body), version);
-        ForwardRequest forward = ForwardRequest.newBuilder()
-                .setApiKey(request.apiKey().id())
-                .setApiVersion(version)
-                .setBody(UnsafeByteOperations.unsafeWrap(body.flip()))
+        ForwardRequest forward = envelope(request, version)
                 .setPrincipal(context.principal())
                 .setClientHost(context.clientHost())
                 .setClientId(context.clientId())
@@ -73,6 +68,16 @@ public final class Forwarder {
                 whenVisible(answer, decode(request.apiKey(), version, answer), then);
             }
         });
+    }
+
+    /** A request as controllers take it, but for who asks. */
+    public static ForwardRequest.Builder envelope(Request request, short version) {
+        ByteBuffer body = ByteBuffer.allocate(request.size(version));
+        request.write(new WireWriter(body), version);
+        return ForwardRequest.newBuilder()
+                .setApiKey(request.apiKey().id())
+                .setApiVersion(version)
+                .setBody(UnsafeByteOperations.unsafeWrap(body.flip()));
     }
 
     private void whenVisible(ForwardResponse answer, Outcome outcome, Consumer<Outcome> then) {

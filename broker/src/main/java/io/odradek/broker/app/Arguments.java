@@ -48,7 +48,7 @@ record Arguments(Path file, Map<String, String> properties) {
         return new Arguments(file, properties);
     }
 
-    private static Map<String, String> read(Path file) throws StartupException {
+    static Map<String, String> read(Path file) throws StartupException {
         Properties read;
         try {
             ByteBuffer bytes = WholeFile.read(new NioDisk(), file, MAX_BYTES)

@@ -20,6 +20,7 @@ import io.odradek.broker.metadata.MetadataFollower;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIds;
 import io.odradek.broker.metadata.SessionSettings;
+import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.HostLimits;
@@ -27,9 +28,13 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaGround;
 import io.odradek.broker.replica.ReplicaService;
 import io.odradek.broker.replica.ReplicaSettings;
+import io.odradek.broker.telemetry.ClientReports;
+import io.odradek.broker.telemetry.Subscriptions;
+import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.config.NodeKeys;
+import io.odradek.controller.image.config.OperationKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.io.Disk;
@@ -37,6 +42,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +59,10 @@ import org.jspecify.annotations.Nullable;
  * API. A process puts it on Netty, gRPC and real files; the cluster simulator on virtual ones.
  */
 public final class BrokerCore {
+    /** For the metrics that clients push. */
+    private static final long REPORTS_BYTES_MAX =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64);
+
     private final BrokerConfig config;
     private final NodePlan plan;
     private final Identity identity;
@@ -63,6 +73,7 @@ public final class BrokerCore {
     private final TopicConfigs configs;
     private final ReplicaService replicas;
     private final HostedCoordinators<GroupCoordinator> groups;
+    private final ClientReports clientReports = new ClientReports(REPORTS_BYTES_MAX);
     private final HandlerRegistry handlers;
     private @Nullable BrokerSession session;
 
@@ -191,8 +202,14 @@ public final class BrokerCore {
                 ground.control(),
                 ground.transport(),
                 new RequestIds(incarnationId));
-        var data = DataApis.handlers(replicas, view, config, configs, ground.disk(), ground.io(), ground.random());
-        return Handlers.all(config, configs, controllers, view, data, new Handlers.Coordination(groups, transactions));
+        List<ApiHandler<?>> own = new ArrayList<>(
+                DataApis.handlers(replicas, view, config, configs, ground.disk(), ground.io(), ground.random()));
+        Subscriptions subscriptions = new Subscriptions();
+        view.addListener(subscriptions);
+        own.addAll(new TelemetryApis(
+                        subscriptions, clientReports, config.get(OperationKeys.TELEMETRY_BYTES), ground.random())
+                .handlers());
+        return Handlers.all(config, configs, controllers, view, own, new Handlers.Coordination(groups, transactions));
     }
 
     /** What a Kafka port of this broker serves. */
@@ -215,7 +232,10 @@ public final class BrokerCore {
                 follower::committed);
         session = opened;
         replicas.directories().onFailure(opened::offlineLogDirs);
-        view.addListener(new Cordons(configs, replicas.directories()::states, opened::cordonedLogDirs));
+        view.addListener(new Cordons(configs, replicas.directories()::states, ids -> {
+            replicas.directories().cordon(ids);
+            opened.cordonedLogDirs(ids);
+        }));
         replicas.countedOn(opened::isCountedOn);
         follower.start();
         opened.start();
@@ -264,6 +284,10 @@ public final class BrokerCore {
 
     public ReplicaService replicas() {
         return replicas;
+    }
+
+    ClientReports clientReports() {
+        return clientReports;
     }
 
     /** The coordinators of groups that are here. */

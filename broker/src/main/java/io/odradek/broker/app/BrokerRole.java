@@ -4,13 +4,10 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeNames;
 import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.OwnClient;
 import io.odradek.broker.metadata.GrpcControlTransport;
-import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metrics.DiskMetrics;
-import io.odradek.broker.metrics.GroupMetrics;
-import io.odradek.broker.metrics.PartitionMetrics;
-import io.odradek.broker.metrics.RequestMetrics;
-import io.odradek.broker.metrics.TopicMetrics;
+import io.odradek.broker.metrics.IsrChanges;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.KafkaPort;
 import io.odradek.broker.net.NetMetrics;
@@ -20,13 +17,14 @@ import io.odradek.broker.net.Shards;
 import io.odradek.broker.quota.MeteredHandler;
 import io.odradek.broker.quota.Quotas;
 import io.odradek.broker.replica.HostLimits;
-import io.odradek.broker.replica.ReplicaService;
 import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.security.SaslMechanism;
 import io.odradek.broker.security.TokenLogins;
 import io.odradek.broker.tls.Tls;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.TokenSecret;
+import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.NodeKeys;
@@ -35,9 +33,9 @@ import io.odradek.controller.image.config.SecurityKeys;
 import io.odradek.controller.image.quota.Accounts;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
-import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,6 +81,8 @@ final class BrokerRole implements AutoCloseable {
     private final GrpcControlTransport transport;
     private final KafkaPort port;
     private final BrokerCore core;
+    private final Quotas quotas;
+    private final IsrChanges isrChanges;
 
     /**
      * Opens the logs' directories and the port, and begins to register.
@@ -112,13 +112,7 @@ final class BrokerRole implements AutoCloseable {
         @Nullable SaslLogin login = logins.own();
         shards = new Shards(config.get(NetKeys.SHARDS));
         io = IoPool.of(config.get(NetKeys.IO_THREADS));
-        transport = new GrpcControlTransport(
-                shards.control(),
-                quorum.addresses(),
-                quorum.first(plan),
-                config.get(NodeKeys.QUORUM_REQUEST_TIMEOUT_MS),
-                config.get(NodeKeys.QUORUM_BACKOFF_MS),
-                encryption.controllers().connecting());
+        transport = quorum.connect(shards.control(), config, plan, encryption);
         port = new KafkaPort(shards, portSettings(config), netMetrics);
         try {
             core = BrokerCore.open(
@@ -142,12 +136,15 @@ final class BrokerRole implements AutoCloseable {
             core.view().addListener(new LiveSettings(core.configs(), plan, io, port));
             core.view().addListener(new AddressQuotas(port));
             HandlerRegistry guarded = Authorization.of(config, plan, brokers(login), core.view(), core.handlers());
-            open(MeteredHandler.around(guarded, new Quotas(core.view(), accounts(config), System::nanoTime)));
+            quotas = new Quotas(core.view(), accounts(config), System::nanoTime);
+            open(MeteredHandler.around(guarded, quotas));
         } catch (IOException e) {
             stopThreads();
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
         core.view().addListener(new UnusableConfigs());
+        isrChanges = new IsrChanges(plan.nodeId(), core.incarnationId());
+        core.view().addListener(isrChanges);
         core.start(endpoints());
     }
 
@@ -219,38 +216,48 @@ final class BrokerRole implements AutoCloseable {
         return endpoints;
     }
 
-    /** Completes when the cluster lets this broker serve; fails when it never will. */
-    CompletableFuture<Void> unfenced() {
-        return core.unfenced();
+    BrokerCore core() {
+        return core;
     }
 
-    /** Whether it serves now, as far as it can know. */
-    boolean isInService() {
-        return core.isInService();
+    Quotas quotas() {
+        return quotas;
     }
 
-    MetadataView view() {
-        return core.view();
+    IsrChanges isrChanges() {
+        return isrChanges;
     }
 
-    ReplicaService replicas() {
-        return core.replicas();
+    DiskMetrics diskMetrics() {
+        return new DiskMetrics(core.replicas().directories(), disk, io);
     }
 
-    /** What this broker shows to who watches it. */
-    List<MultiCollector> collectors() {
-        ReplicaService replicas = core.replicas();
-        return List.of(
-                new PartitionMetrics(plan.nodeId(), core.view(), replicas),
-                new TopicMetrics(replicas),
-                new GroupMetrics(core.groups(), core.view(), replicas),
-                new RequestMetrics(netMetrics),
-                new DiskMetrics(replicas.directories(), disk, io));
+    /**
+     * How a tool in this process reaches the cluster.
+     *
+     * @param file the key that names the operator's settings for it
+     * @throws StartupException when these cannot be read
+     */
+    OwnClient ownClient(ConfigKey<String> file, boolean wantsPassword) throws StartupException {
+        List<OwnClient.Door> doors = endpoints().stream()
+                .map(at -> new OwnClient.Door(
+                        at,
+                        logins.at(at.listener()).stream()
+                                .map(SaslMechanism::name)
+                                .toList()))
+                .toList();
+        Map<String, String> given = config.get(file).isEmpty() ? Map.of() : Arguments.read(Path.of(config.get(file)));
+        return OwnClient.of(config, plan.interBrokerListener(), doors, given, wantsPassword);
     }
 
     /** The heartbeats of the event loops. */
     List<Turn> turns() {
         return shards.turns();
+    }
+
+    /** Those of the loops that serve connections. */
+    List<Turn> servingTurns() {
+        return turns().subList(0, shards.count());
     }
 
     NetMetrics netMetrics() {

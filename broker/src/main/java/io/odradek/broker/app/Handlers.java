@@ -65,7 +65,7 @@ final class Handlers {
             Coordinators<? extends GroupRequests> groups, Coordinators<TransactionCoordinator> transactions) {}
 
     /**
-     * @param data the handlers that touch partitions
+     * @param data the handlers that touch partitions, or other state of this broker
      * @param coordination whom requests to coordinators are put to
      */
     static HandlerRegistry all(

@@ -1,23 +1,12 @@
 package io.odradek.broker.app;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
-import io.odradek.broker.http.HttpEndpoints;
-import io.odradek.broker.metrics.GcMetrics;
-import io.odradek.broker.metrics.MetadataMetrics;
-import io.odradek.broker.metrics.ProcessMetrics;
-import io.odradek.broker.metrics.QuorumMetrics;
-import io.odradek.broker.metrics.ReplicationMetrics;
 import io.odradek.broker.net.LoopWatch;
 import io.odradek.controller.ControllerNode;
-import io.odradek.controller.image.config.HostPort;
-import io.odradek.controller.image.config.NetKeys;
+import io.odradek.controller.image.config.OperationKeys;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,18 +27,22 @@ public final class Node implements AutoCloseable {
     private final @Nullable BrokerRole broker;
     private final LoopWatch watch;
     private final Thread renewal;
-    private @Nullable HttpEndpoints http;
+    private final Voters voters;
+    private final List<Runnable> stopTools = new ArrayList<>();
+    private @Nullable Monitoring monitoring;
 
     private Node(
             NodePlan plan,
             Directories directories,
             Encryption encryption,
+            Voters voters,
             @Nullable ControllerNode controller,
             @Nullable BrokerRole broker) {
         this.plan = plan;
         this.directories = directories;
         this.controller = controller;
         this.broker = broker;
+        this.voters = voters;
         List<Turn> turns = new ArrayList<>();
         if (controller != null) {
             turns.add(controller.turn());
@@ -83,14 +76,16 @@ public final class Node implements AutoCloseable {
             @Nullable
             BrokerRole broker =
                     plan.broker() ? new BrokerRole(config, plan, quorum, directories, encryption, disk, fatal) : null;
-            Node node = new Node(plan, directories, encryption, controller, broker);
+            Voters voters = new Voters(shard -> quorum.connect(shard, config, plan, encryption));
+            Node node = new Node(plan, directories, encryption, voters, controller, broker);
             try {
-                node.openHttp(config);
+                node.monitor(config);
             } catch (StartupException e) {
                 node.watch.close();
                 node.renewal.interrupt();
                 throw e;
             }
+            node.hostTools(config, disk);
             return node;
         } catch (StartupException | RuntimeException e) {
             if (controller != null) {
@@ -101,67 +96,33 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private void openHttp(BrokerConfig config) throws StartupException {
-        String address = config.get(NetKeys.METRICS_LISTENER);
-        if (address.isEmpty()) {
+    private void monitor(BrokerConfig config) throws StartupException {
+        monitoring = new Monitoring(
+                config,
+                new NodeMetrics(plan.nodeId(), watch, broker, controller),
+                new NodeHealth(
+                        plan.nodeId(), broker == null ? null : broker.core(), controller == null ? null : voters));
+    }
+
+    private void hostTools(BrokerConfig config, Disk disk) {
+        if (broker == null) {
+            if (!config.get(OperationKeys.CONSOLE_LISTENER).isEmpty()) {
+                LOG.warn("There is no console on a node that is only a controller: set console.listener on a broker.");
+            }
             return;
         }
-        HostPort listen;
-        try {
-            listen = HostPort.parse(address);
-        } catch (IllegalArgumentException e) {
-            throw new StartupException("metrics.listener is wrong: " + e.getMessage(), e);
+        HostedTools tools = new HostedTools(disk);
+        ConsolePort.open(config, plan, broker, tools, disk).ifPresent(console -> stopTools.add(console::close));
+        if (config.get(OperationKeys.BALANCE)) {
+            stopTools.add(Balancing.start(config, plan.nodeId(), broker, tools));
         }
-        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        ProcessMetrics.bindTo(registry);
-        watch.bindTo(registry);
-        if (broker != null) {
-            broker.netMetrics().bindTo(registry);
-            new MetadataMetrics(broker.view()).bindTo(registry);
-            new ReplicationMetrics(broker.replicas()).bindTo(registry);
-        }
-        collectors().forEach(registry.getPrometheusRegistry()::register);
-        try {
-            http = HttpEndpoints.open(
-                    listen.host(),
-                    listen.port(),
-                    Thread.ofVirtual().name("odradek-http-", 0).factory(),
-                    registry,
-                    () -> broker == null || broker.isInService());
-        } catch (IOException e) {
-            throw new StartupException(String.valueOf(e.getMessage()), e);
-        }
-        LOG.info("Metrics and health are at port {}.", http.port());
-    }
-
-    private List<MultiCollector> collectors() {
-        List<MultiCollector> all = new ArrayList<>(List.of(new GcMetrics()));
-        if (broker != null) {
-            all.addAll(broker.collectors());
-        }
-        if (controller != null) {
-            all.add(new QuorumMetrics(() -> state(controller)));
-        }
-        return all;
-    }
-
-    private static CompletableFuture<QuorumMetrics.State> state(ControllerNode controller) {
-        return controller
-                .status()
-                .thenCombine(
-                        controller.image(),
-                        (status, image) -> new QuorumMetrics.State(
-                                status.active(),
-                                status.leaderId(),
-                                status.epoch(),
-                                status.committedOffset(),
-                                status.lastOffset(),
-                                image));
     }
 
     /** Completes when this node does its work; fails when the cluster will not have it. */
     public CompletableFuture<Void> ready() {
-        return broker == null ? CompletableFuture.completedFuture(null) : broker.unfenced();
+        return broker == null
+                ? CompletableFuture.completedFuture(null)
+                : broker.core().unfenced();
     }
 
     public int nodeId() {
@@ -178,7 +139,7 @@ public final class Node implements AutoCloseable {
 
     /** The port of the metrics, where they are served. */
     public Optional<Integer> metricsPort() {
-        return http == null ? Optional.empty() : Optional.of(http.port());
+        return monitoring == null ? Optional.empty() : monitoring.port();
     }
 
     /**
@@ -190,6 +151,10 @@ public final class Node implements AutoCloseable {
     public void close() {
         watch.close();
         renewal.interrupt();
+        stopTools.forEach(Runnable::run);
+        if (monitoring != null) {
+            monitoring.stopBeans();
+        }
         if (broker != null) {
             broker.handOver();
         }
@@ -203,9 +168,10 @@ public final class Node implements AutoCloseable {
             broker.close();
         }
         controllerClosed.join();
-        if (http != null) {
-            http.close();
+        if (monitoring != null) {
+            monitoring.close();
         }
+        voters.close();
         directories.close();
         LOG.info("Node {} is shut down.", plan.nodeId());
     }

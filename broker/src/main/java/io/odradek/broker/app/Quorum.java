@@ -1,12 +1,16 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.metadata.GrpcControlTransport;
 import io.odradek.controller.QuorumConfig;
 import io.odradek.controller.image.config.HostPort;
 import io.odradek.controller.image.config.Listener;
+import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.server.Address;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.io.Disk;
+import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -99,5 +103,16 @@ record Quorum(boolean dynamic, List<QuorumConfig.Member> voters, List<HostPort> 
             }
         }
         return Math.floorMod(plan.nodeId(), addresses.size());
+    }
+
+    /** A way to the active controller, whose answers come on {@code shard}. */
+    GrpcControlTransport connect(Shard shard, BrokerConfig config, NodePlan plan, Encryption encryption) {
+        return new GrpcControlTransport(
+                shard,
+                addresses(),
+                first(plan),
+                config.get(NodeKeys.QUORUM_REQUEST_TIMEOUT_MS),
+                config.get(NodeKeys.QUORUM_BACKOFF_MS),
+                encryption.controllers().connecting());
     }
 }

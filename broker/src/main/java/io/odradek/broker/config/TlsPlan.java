@@ -69,6 +69,11 @@ public final class TlsPlan {
      */
     public record ControlPlane(TlsSettings settings, boolean connects, boolean alsoPlain) {}
 
+    /** Those of the console, which may have its own as a listener of that name. */
+    public TlsSettings console() {
+        return settings("CONSOLE", ClientAuth.NONE);
+    }
+
     private boolean encrypts(String listener) {
         return plan.protocols().getOrDefault(listener, "").endsWith("SSL");
     }

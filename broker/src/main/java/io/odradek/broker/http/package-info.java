@@ -1,6 +1,6 @@
 /**
- * The node's HTTP endpoints: {@code /metrics} for Prometheus, {@code /health/live} and {@code
- * /health/ready}. Started after the Kafka port; nothing a client needs waits for it.
+ * The node's HTTP ports: {@code /metrics} for Prometheus and {@code /health}; the port of the console. Started
+ * after the Kafka port; nothing a client needs waits for them.
  */
 @NullMarked
 package io.odradek.broker.http;

@@ -26,6 +26,10 @@ final class Families {
         gauges(name, help, Map.of(Labels.EMPTY, (double) value));
     }
 
+    void counter(String name, String help, long value) {
+        counters(name, help, Map.of(Labels.EMPTY, (double) value));
+    }
+
     /** None where there are no values. */
     void gauges(String name, String help, Map<Labels, Double> values) {
         if (!values.isEmpty()) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What a controller knows of the quorum and of the cluster. Thread-safe. */
 public final class QuorumMetrics implements MultiCollector {
@@ -25,6 +26,8 @@ public final class QuorumMetrics implements MultiCollector {
     private static final int NOBODY = -1;
 
     private final Supplier<CompletableFuture<State>> controller;
+    private long countedOffset;
+    private @Nullable PartitionCounts counted;
 
     public QuorumMetrics(Supplier<CompletableFuture<State>> controller) {
         this.controller = controller;
@@ -38,7 +41,16 @@ public final class QuorumMetrics implements MultiCollector {
         return shown.snapshots();
     }
 
-    private static void show(State state, Families shown) {
+    /** Counted again only where metadata changed. */
+    private synchronized PartitionCounts partitions(ClusterImage image) {
+        if (counted == null || countedOffset != image.offset()) {
+            counted = PartitionCounts.of(image, NOBODY, _ -> 1, Set.of());
+            countedOffset = image.offset();
+        }
+        return counted;
+    }
+
+    private void show(State state, Families shown) {
         shown.gauge(
                 "kafka_controller_kafkacontroller_activecontrollercount",
                 "Whether this node is the active controller",
@@ -51,7 +63,7 @@ public final class QuorumMetrics implements MultiCollector {
                 "Registered brokers that are not fenced",
                 state.image.brokers().size() - fenced);
         shown.gauge("kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are fenced", fenced);
-        PartitionCounts partitions = PartitionCounts.of(state.image, NOBODY, _ -> 1, Set.of());
+        PartitionCounts partitions = partitions(state.image);
         shown.gauge(
                 "kafka_controller_kafkacontroller_globaltopiccount",
                 "Topics",

@@ -1,10 +1,10 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.net.NetMetrics;
 import io.odradek.broker.net.RequestTimes;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,15 +14,15 @@ import java.util.function.ToDoubleFunction;
 public final class RequestMetrics implements MultiCollector {
     private static final String PREFIX = "kafka_network_requestmetrics_";
 
-    private final NetMetrics port;
+    private final Collection<RequestTimes> kinds;
 
-    public RequestMetrics(NetMetrics port) {
-        this.port = port;
+    public RequestMetrics(Collection<RequestTimes> kinds) {
+        this.kinds = kinds;
     }
 
     @Override
     public MetricSnapshots collect() {
-        List<RequestTimes> came = port.times().stream()
+        List<RequestTimes> came = kinds.stream()
                 .filter(times -> times.counts().stream().anyMatch(count -> count > 0))
                 .toList();
         Families shown = new Families();
@@ -46,11 +46,15 @@ public final class RequestMetrics implements MultiCollector {
                 "Time in which answers waited for those before them, or for the client to take them",
                 came,
                 RequestTimes::queueSeconds);
+        Map<Labels, Double> errors = new HashMap<>();
+        came.forEach(times -> times.errors()
+                .forEach((error, count) -> errors.put(labels(times).add("error", error.name()), (double) count)));
+        shown.counters(PREFIX + "errors", "Errors in answers, of each topic or partition by itself", errors);
         return shown.snapshots();
     }
 
     private static Labels labels(RequestTimes times) {
-        return Labels.of("request", times.key().apiName());
+        return Labels.of("request", times.name());
     }
 
     private static void stage(

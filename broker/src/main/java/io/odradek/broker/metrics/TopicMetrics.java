@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * What is written to and read from topics, and how large they are: of all together, and of each that anything is to be said
+ * What is written to and read from topics: of all together, and of each that anything is to be said
  * of. Thread-safe.
  */
 public final class TopicMetrics implements MultiCollector {
@@ -23,11 +23,9 @@ public final class TopicMetrics implements MultiCollector {
     }
 
     private final ReplicaService replicas;
-    private final LogSizes sizes;
 
     public TopicMetrics(ReplicaService replicas) {
         this.replicas = replicas;
-        this.sizes = new LogSizes(replicas);
     }
 
     @Override
@@ -46,9 +44,7 @@ public final class TopicMetrics implements MultiCollector {
         count(shown, "replicationbytesout", "Bytes sent to followers", sums, Sums::copiedOut);
         count(shown, "totalproducerequests", "Times a producer wrote to a partition", sums, Sums::writes);
         count(shown, "failedproducerequests", "Those that were refused", sums, Sums::failedWrites);
-        Map<Labels, Double> bytes = new HashMap<>();
-        sizes.byTopic().forEach((topic, size) -> bytes.put(Labels.of("topic", topic), (double) size));
-        shown.gauges("kafka_log_log_size", "Bytes of the topic's logs on this broker", bytes);
+
         return shown.snapshots();
     }
 

@@ -72,7 +72,7 @@ final class Answers {
                     write(context, head, response);
                     wrote = true;
                 }
-                head.count(port.metrics().times(head.key));
+                head.count(port.metrics());
             }
             return wrote;
         } finally {

@@ -16,6 +16,11 @@ public interface ApiHandler<Q extends Request> {
 
     short maxVersion();
 
+    /** Whether ApiVersions tells of it now. Who asks for it all the same is served. */
+    default boolean isOffered() {
+        return true;
+    }
+
     /**
      * Handles {@code request}. Called on the connection's shard, in the order of arrival; must not
      * block. Answers through {@code responder}, now or later.

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.message.ApiVersionsRequest;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private @Nullable ChannelHandlerContext ctx;
     private @Nullable FrameAssembler frames;
     private long lastReadNanos = System.nanoTime();
+    private ClientSoftware software = ClientSoftware.UNKNOWN;
     private int pauses;
     private boolean reading;
     private boolean pumping;
@@ -75,6 +77,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     Authentication authentication() {
         return authentication;
+    }
+
+    ClientSoftware software() {
+        return software;
+    }
+
+    void greeted(ApiVersionsRequest greeting) {
+        software = new ClientSoftware(greeting.clientSoftwareName(), greeting.clientSoftwareVersion(), peer.port());
     }
 
     LoopShard shard() {

@@ -34,6 +34,7 @@ final class Exchange implements Responder {
     private final AtomicBoolean answered = new AtomicBoolean();
     private @Nullable Response response;
     private boolean complete;
+    private boolean byFollower;
     private long handledNanos;
     private long completedNanos;
 
@@ -121,6 +122,11 @@ final class Exchange implements Responder {
         return answered.get();
     }
 
+    /** It is the fetch of a broker. */
+    void isOfFollower() {
+        byFollower = true;
+    }
+
     /** The handler has done what could be done at once. */
     void handled(long nowNanos) {
         handledNanos = nowNanos;
@@ -138,7 +144,11 @@ final class Exchange implements Responder {
     }
 
     /** Its answer is sent: adds what it spent its time with. */
-    void count(RequestTimes times) {
+    void count(NetMetrics metrics) {
+        if (response != null) {
+            metrics.times(key).answered(response);
+        }
+        RequestTimes times = key == ApiKey.FETCH ? metrics.fetchTimes(byFollower) : metrics.times(key);
         long handled = handledNanos == 0 ? completedNanos : handledNanos;
         times.add(handled - startNanos, Math.max(0, completedNanos - handled), System.nanoTime() - completedNanos);
     }

@@ -24,8 +24,13 @@ final class Guest {
     private static final int CONSUMER = -1;
 
     /** What everybody asks first. */
-    private static final Set<ApiKey> GREETINGS =
-            EnumSet.of(ApiKey.API_VERSIONS, ApiKey.METADATA, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE);
+    private static final Set<ApiKey> GREETINGS = EnumSet.of(
+            ApiKey.API_VERSIONS,
+            ApiKey.METADATA,
+            ApiKey.SASL_HANDSHAKE,
+            ApiKey.SASL_AUTHENTICATE,
+            ApiKey.GET_TELEMETRY_SUBSCRIPTIONS,
+            ApiKey.PUSH_TELEMETRY);
 
     private static final Set<ApiKey> ADMINISTRATION = EnumSet.of(
             ApiKey.CREATE_TOPICS,
@@ -113,7 +118,7 @@ final class Guest {
         return true;
     }
 
-    private static boolean isOfBroker(FetchRequest fetch) {
+    static boolean isOfBroker(FetchRequest fetch) {
         return fetch.replicaId() != CONSUMER || fetch.replicaState().replicaId() != CONSUMER;
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Names and counts of the Kafka port. Thread-safe. */
 public final class NetMetrics {
@@ -27,7 +28,12 @@ public final class NetMetrics {
     private volatile LongSupplier answerBytes = () -> 0;
     private final Map<ApiKey, RequestTimes> requests = Arrays.stream(ApiKey.values())
             .collect(Collectors.toMap(
-                    key -> key, RequestTimes::new, (one, _) -> one, () -> new EnumMap<>(ApiKey.class)));
+                    key -> key,
+                    key -> new RequestTimes(key.apiName(), null),
+                    (one, _) -> one,
+                    () -> new EnumMap<>(ApiKey.class)));
+    private final RequestTimes consumers = new RequestTimes("FetchConsumer", times(ApiKey.FETCH));
+    private final RequestTimes followers = new RequestTimes("FetchFollower", times(ApiKey.FETCH));
 
     void connectionOpened() {
         connections.increment();
@@ -61,6 +67,15 @@ public final class NetMetrics {
     /** Of each kind of request. */
     public Collection<RequestTimes> times() {
         return requests.values();
+    }
+
+    /** The same, and fetches once more, by who asks. */
+    public Collection<RequestTimes> timesWithFetchers() {
+        return Stream.concat(times().stream(), Stream.of(consumers, followers)).toList();
+    }
+
+    RequestTimes fetchTimes(boolean byFollower) {
+        return byFollower ? followers : consumers;
     }
 
     /** What is charged to the budgets of the port. */

@@ -23,13 +23,14 @@ public record RequestContext(
         boolean byToken,
         String listener,
         Shard shard,
+        ClientSoftware software,
         @Nullable Object judgedBy) {
     /** Who did not say who he is. */
     static final String ANONYMOUS = "User:ANONYMOUS";
 
     public RequestContext(
             short apiVersion, String clientId, String clientHost, String principal, String listener, Shard shard) {
-        this(apiVersion, clientId, clientHost, principal, false, listener, shard, null);
+        this(apiVersion, clientId, clientHost, principal, false, listener, shard, ClientSoftware.UNKNOWN, null);
     }
 
     /** Whether it showed by itself who it is, without a token that somebody else may have passed on. */
@@ -38,6 +39,7 @@ public record RequestContext(
     }
 
     public RequestContext judgedBy(Object acls) {
-        return new RequestContext(apiVersion, clientId, clientHost, principal, byToken, listener, shard, acls);
+        return new RequestContext(
+                apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, acls);
     }
 }

@@ -10,6 +10,8 @@ import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.UnsupportedVersionException;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.frame.Frames;
+import io.odradek.wire.message.ApiVersionsRequest;
+import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.RequestHeader;
 import io.odradek.wire.message.SaslAuthenticateRequest;
 import io.odradek.wire.message.SaslHandshakeRequest;
@@ -100,6 +102,11 @@ final class RequestDispatcher {
                 header.correlationId(),
                 now);
         connection.begin(exchange);
+        if (body instanceof FetchRequest fetch && Guest.isOfBroker(fetch)) {
+            exchange.isOfFollower();
+        } else if (body instanceof ApiVersionsRequest greeting) {
+            connection.greeted(greeting);
+        }
         if (who.hears(handler.key())) {
             introduce(connection, body, exchange);
             return;
@@ -139,6 +146,7 @@ final class RequestDispatcher {
                 connection.authentication().isByToken(),
                 peer.listener(),
                 connection.shard(),
+                connection.software(),
                 null);
     }
 

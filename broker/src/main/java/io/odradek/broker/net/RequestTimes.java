@@ -1,26 +1,39 @@
 package io.odradek.broker.net;
 
-import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Response;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** How long requests of one kind took, and with what. Thread-safe. */
+/** How long requests of one kind took, with what, and which errors they met. Thread-safe. */
 public final class RequestTimes {
     /** Milliseconds up to which each class of requests goes; one more class has the rest. */
     private static final double[] BOUNDS_MS = {0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 30_000};
 
-    private final ApiKey key;
+    private final String name;
+    private final @Nullable RequestTimes whole;
+    private final Map<ErrorCode, LongAdder> errors = new ConcurrentHashMap<>(2);
+    private final IntConsumer error = this::met;
     private final List<LongAdder> classes =
             Stream.generate(LongAdder::new).limit(BOUNDS_MS.length + 1L).toList();
     private final LongAdder local = new LongAdder();
     private final LongAdder remote = new LongAdder();
     private final LongAdder queue = new LongAdder();
 
-    RequestTimes(ApiKey key) {
-        this.key = key;
+    /**
+     * @param whole the kind of which these are a part, if they are: it has their times, too
+     */
+    RequestTimes(String name, @Nullable RequestTimes whole) {
+        this.name = name;
+        this.whole = whole;
     }
 
     /**
@@ -37,10 +50,31 @@ public final class RequestTimes {
         local.add(localNanos);
         remote.add(remoteNanos);
         queue.add(queueNanos);
+        if (whole != null) {
+            whole.add(localNanos, remoteNanos, queueNanos);
+        }
     }
 
-    public ApiKey key() {
-        return key;
+    void answered(Response response) {
+        response.errorCodes(error);
+    }
+
+    private void met(int code) {
+        if (code != 0) {
+            errors.computeIfAbsent(ErrorCode.forCode((short) code), _ -> new LongAdder())
+                    .increment();
+        }
+    }
+
+    /** How often each error was in an answer, or in a part of one. */
+    public Map<ErrorCode, Long> errors() {
+        return errors.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().sum()));
+    }
+
+    public String name() {
+        return name;
     }
 
     /** Seconds up to which each class goes; the last has no end. */

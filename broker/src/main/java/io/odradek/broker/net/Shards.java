@@ -71,7 +71,7 @@ public final class Shards implements AutoCloseable {
         return control;
     }
 
-    /** The heartbeat of each, the control shard's too. */
+    /** The heartbeat of each, the control shard's last. */
     public List<Turn> turns() {
         return turns;
     }

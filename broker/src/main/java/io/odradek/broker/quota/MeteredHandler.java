@@ -111,13 +111,13 @@ public final class MeteredHandler<Q extends Request> implements HandlerInFront<Q
          * @param answerBytes 0 where records came in, not out
          */
         private int take(int answerBytes) {
-            long wait = 0;
-            if (bytes != null) {
-                wait = quotas.take(
-                        requestBytes > 0 ? Quota.PRODUCED : Quota.CONSUMED, bytes, requestBytes + answerBytes);
-            }
-            if (work != null) {
-                wait = Math.max(wait, Math.min(WORK_WAIT_MAX_NANOS, quotas.take(Quota.WORK, work, 0)));
+            Quota volume = requestBytes > 0 ? Quota.PRODUCED : Quota.CONSUMED;
+            long forBytes = bytes == null ? 0 : quotas.take(volume, bytes, requestBytes + answerBytes);
+            long forWork = work == null ? 0 : Math.min(WORK_WAIT_MAX_NANOS, quotas.take(Quota.WORK, work, 0));
+            long wait = Math.max(forBytes, forWork);
+            Limits.Limit reached = wait == forBytes ? bytes : work;
+            if (wait > 0 && reached != null) {
+                quotas.throttled().add(wait == forBytes ? volume : Quota.WORK, reached.holder(), wait);
             }
             return (int) TimeUnit.NANOSECONDS.toMillis(wait);
         }

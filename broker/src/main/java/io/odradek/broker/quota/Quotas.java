@@ -14,6 +14,7 @@ public final class Quotas {
     private final MetadataView metadata;
     private final LongSupplier clock;
     private final Accounts accounts;
+    private final ThrottleTimes throttled = new ThrottleTimes();
     private volatile @Nullable Compiled compiled;
 
     private record Compiled(PMap<QuotaEntity, PMap<String, Double>> from, Limits limits) {}
@@ -26,6 +27,10 @@ public final class Quotas {
         this.metadata = metadata;
         this.accounts = accounts;
         this.clock = clock;
+    }
+
+    public ThrottleTimes throttled() {
+        return throttled;
     }
 
     long nanoTime() {

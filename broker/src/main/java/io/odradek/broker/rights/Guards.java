@@ -16,9 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts a guard before every handler. */
 public final class Guards {
-    /** What everybody may ask: what is spoken here, and who one is. */
-    private static final Set<ApiKey> FREE =
-            EnumSet.of(ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE);
+    /** What everybody may ask: what is spoken here, who one is, and how one fares. */
+    private static final Set<ApiKey> FREE = EnumSet.of(
+            ApiKey.API_VERSIONS,
+            ApiKey.SASL_HANDSHAKE,
+            ApiKey.SASL_AUTHENTICATE,
+            ApiKey.GET_TELEMETRY_SUBSCRIPTIONS,
+            ApiKey.PUSH_TELEMETRY);
 
     private Guards() {}
 

@@ -15,6 +15,9 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIds;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.support.ManualShard;
+import io.odradek.broker.telemetry.ClientReports;
+import io.odradek.broker.telemetry.Subscriptions;
+import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.controller.image.TokenSecret;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.wire.api.ApiKey;
@@ -32,6 +35,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -328,6 +332,9 @@ final class EveryVersionTest {
                 ApiKey.DESCRIBE_LOG_DIRS,
                 ApiKey.WRITE_TXN_MARKERS,
                 ApiKey.DESCRIBE_PRODUCERS));
+        new TelemetryApis(new Subscriptions(), new ClientReports(0), 1, new Random(1))
+                .handlers()
+                .forEach(h -> offered.add(h.key()));
         Set<ApiKey> missing = EnumSet.noneOf(ApiKey.class);
         for (ApiKey key : ApiKey.values()) {
             if (key.onBroker() && !offered.contains(key)) {
@@ -336,8 +343,6 @@ final class EveryVersionTest {
         }
         assertEquals(
                 EnumSet.of(
-                        ApiKey.GET_TELEMETRY_SUBSCRIPTIONS,
-                        ApiKey.PUSH_TELEMETRY,
                         ApiKey.SHARE_GROUP_HEARTBEAT,
                         ApiKey.SHARE_GROUP_DESCRIBE,
                         ApiKey.SHARE_FETCH,

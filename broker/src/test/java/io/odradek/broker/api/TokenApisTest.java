@@ -7,6 +7,7 @@ import io.odradek.broker.metadata.ImageWaits;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIds;
 import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.DelegationToken;
@@ -47,7 +48,16 @@ final class TokenApisTest {
             new Forwarder(transport, new ImageWaits(shard, view), new RequestIds(new UUID(7, 7)), 1000);
 
     private RequestContext context(int version, String principal, boolean byToken) {
-        return new RequestContext((short) version, "client", "127.0.0.1", principal, byToken, "SASL", shard, null);
+        return new RequestContext(
+                (short) version,
+                "client",
+                "127.0.0.1",
+                principal,
+                byToken,
+                "SASL",
+                shard,
+                ClientSoftware.UNKNOWN,
+                null);
     }
 
     @SuppressWarnings("unchecked") // The request is made for the same key.

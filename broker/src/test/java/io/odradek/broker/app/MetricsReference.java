@@ -43,6 +43,9 @@ final class MetricsReference {
             kafka_network_requestmetrics_localtime_seconds_total | s | Rises faster than before: requests cost more work, or the processors are busy.
             kafka_network_requestmetrics_remotetime_seconds_total | s | High for `Produce`: slow disks or followers. High for `Fetch`: there is no news, which is no fault.
             kafka_network_requestmetrics_responsequeuetime_seconds_total | s | Rises: clients that do not take their answers.
+            kafka_network_requestmetrics_errors_total | errors | `NOT_LEADER_OR_FOLLOWER` for a moment: leaderships moved. `NOT_ENOUGH_REPLICAS`, `KAFKA_STORAGE_ERROR`: producers are refused.
+            kafka_network_socketserver_busy_seconds_total | s | Its rate near 1: raise `num.network.threads`, or add processors.
+            kafka_server_quota_throttle_time_seconds_total | s | Rises: that client takes more than its quota. A label is empty where the quota is not by it; the last 1,000 are kept.
             ## Topics
             kafka_server_brokertopicmetrics_messagesin_total | records | Without `topic` it counts all, those of deleted topics, too; so do the next six.
             kafka_server_brokertopicmetrics_bytesin_total | bytes | Near what the disks write: add brokers, or compress.
@@ -56,11 +59,15 @@ final class MetricsReference {
             kafka_consumergroup_lag | records | Rises: the group reads more slowly than others write. Shown by the broker that coordinates the group.
             kafka_consumergroup_members | members | Fewer than were started: some are gone, or belong to another group.
             ## Cluster and replication
+            kafka_server_kafkaserver_brokerstate | state | Not 3: `/health/ready?verbose` says why.
             kafka_server_replicamanager_partitioncount | partitions | Far above that of other brokers: `kafka-reassign-partitions.sh` moves some.
             kafka_server_replicamanager_leadercount | partitions | Far from a third of all with three brokers: leaderships are not balanced.
             kafka_server_replicamanager_underreplicatedpartitions | partitions | Above 0 for minutes: a broker is down, or its disk or network is slow.
             kafka_server_replicamanager_underminisrpartitioncount | partitions | Above 0: producers with `acks=all` are refused.
             kafka_server_replicamanager_atminisrpartitioncount | partitions | Above 0: with one broker less, they will be.
+            kafka_server_replicamanager_isrshrinks_total | times | Rises while no broker stops: followers are slow now and then.
+            kafka_server_replicamanager_isrexpands_total | times | Follows the shrinks when the followers are back.
+            kafka_controller_controllerstats_uncleanleaderelections_total | elections | Rises: acknowledged records may be lost; the log says how many.
             kafka_server_replicamanager_reassigningpartitions | partitions | Above 0: `kafka-reassign-partitions.sh --list` tells which.
             kafka_server_replicamanager_offlinereplicacount | replicas | Above 0: a log directory failed; the log names it.
             kafka_log_logmanager_offlinelogdirectorycount | directories | Above 0: as above.
@@ -112,7 +119,7 @@ final class MetricsReference {
 
     private static final Pattern META = Pattern.compile("# (HELP|TYPE) (\\S+) (.*)");
     private static final Pattern SAMPLE = Pattern.compile("([a-z0-9_]+)(?:\\{(.*)})? \\S+");
-    private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"");
+    private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"");
 
     private MetricsReference() {}
 

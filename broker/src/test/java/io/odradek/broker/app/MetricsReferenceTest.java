@@ -39,6 +39,7 @@ final class MetricsReferenceTest {
                         .all()
                         .get();
             }
+            TestNode.misbehave(node);
             scraped = TestNode.scrape(node);
         }
         String page = MetricsReference.page(scraped);

@@ -3,10 +3,12 @@ package io.odradek.broker.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -68,6 +70,41 @@ final class MetricsTest {
             assertEquals(partitions, value(scraped, "kafka_server_replicamanager_leadercount"));
             assertEquals(
                     10, value(scraped, "kafka_network_requestmetrics_totaltime_seconds_count{request=\"Produce\"}"));
+
+            TestNode.misbehave(node);
+            scraped = TestNode.scrape(node);
+            assertEquals(
+                    1,
+                    value(
+                            scraped,
+                            "kafka_network_requestmetrics_errors_total{error=\"MESSAGE_TOO_LARGE\",request=\"Produce\"}"));
+            assertEquals(
+                    2,
+                    value(
+                            scraped,
+                            "kafka_server_quota_throttle_time_seconds_total{client_id=\"greedy\",quota=\"producer_byte_rate\",user=\"\"}"),
+                    1);
+        }
+    }
+
+    @Test
+    void aLogDirectoryTellsItsSizeAndItsCordon(@TempDir Path directory) throws Exception {
+        TestNode.format(directory, TestNode.CLUSTER_ID, 1);
+        Map<String, String> properties = TestNode.properties(directory, TestNode.freePort());
+        properties.put("cordoned.log.dirs", "*");
+        try (Node node = TestNode.start(properties);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT")))) {
+            LogDirDescription told = admin.describeLogDirs(List.of(1))
+                    .allDescriptions()
+                    .get()
+                    .getOrDefault(1, Map.of())
+                    .values()
+                    .iterator()
+                    .next();
+            assertTrue(told.isCordoned());
+            assertEquals(
+                    Files.getFileStore(directory).getTotalSpace(),
+                    told.totalBytes().orElseThrow());
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.odradek.broker.app;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
@@ -18,7 +20,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A combined node in this process, with its directory. */
 final class TestNode {
@@ -66,5 +76,24 @@ final class TestNode {
         Node node = Node.start(BrokerConfig.of(properties), Path.of("server.properties"), fatal::add);
         node.ready().get(60, TimeUnit.SECONDS);
         return node;
+    }
+
+    /** Has a client be throttled, and one be refused: there is no series of either before. */
+    static void misbehave(Node node) throws Exception {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"), "client.id", "greedy");
+        try (Admin admin = Admin.create(settings);
+                var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            admin.createTopics(List.of(new NewTopic("greed", 1, (short) 1).configs(Map.of("max.message.bytes", "100"))))
+                    .all()
+                    .get();
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                            new ClientQuotaEntity(Map.of("client-id", "greedy")),
+                            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1_000.0)))))
+                    .all()
+                    .get();
+            assertThrows(
+                    ExecutionException.class, producer.send(new ProducerRecord<>("greed", "x".repeat(12_000)))::get);
+        }
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.odradek.broker.health.Probe;
+import io.odradek.controller.image.config.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -22,12 +24,16 @@ import org.junit.jupiter.api.Timeout;
 final class HttpEndpointsTest {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final List<Socket> sockets = new ArrayList<>();
-    private HttpEndpoints endpoints;
+    private HttpPort endpoints;
 
     @BeforeEach
     void open() throws IOException {
         Counter.builder("spools").register(registry).increment(7);
-        endpoints = HttpEndpoints.open("127.0.0.1", 0, Thread.ofVirtual().factory(), registry, () -> false);
+        endpoints = HttpPort.open(
+                new HostPort("127.0.0.1", 0),
+                null,
+                Thread.ofVirtual().factory(),
+                new HttpEndpoints(() -> registry, probe -> probe == Probe.LIVE ? List.of() : List.of("It sleeps.")));
     }
 
     @AfterEach
@@ -57,6 +63,9 @@ final class HttpEndpointsTest {
     private void everythingIsAnswered() throws IOException {
         assertTrue(get("/health/live").endsWith("live\n"));
         assertTrue(get("/health/ready").startsWith("HTTP/1.1 503 "));
+        assertTrue(get("/health/ready").endsWith("\nnot ready\n"));
+        assertTrue(get("/health/ready?verbose").endsWith("\nnot ready\nIt sleeps.\n"));
+        assertTrue(get("/health/safe-to-stop").endsWith("\nnot safe to stop\nIt sleeps.\n"));
         assertTrue(get("/metrics").contains("spools_total 7.0"));
     }
 

@@ -2,6 +2,7 @@ package io.odradek.fuzz;
 
 import io.odradek.broker.coordinator.group.classic.SubscriptionParser;
 import io.odradek.broker.coordinator.group.consumer.EmbeddedParser;
+import io.odradek.broker.telemetry.OtlpReader;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
@@ -24,8 +25,10 @@ import io.odradek.wire.message.ConsumerProtocolAssignment;
 import io.odradek.wire.message.ConsumerProtocolSubscription;
 import io.odradek.wire.message.Messages;
 import io.odradek.wire.message.RequestHeader;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,10 +43,18 @@ final class WireParsers {
     /** The topic that {@link FullMessages} speaks of. */
     private static final ClusterImage IMAGE = image();
 
+    /** OpenTelemetry's message of one sum: a{k=v} is 12. */
+    private static final String SUM = "0a20121e121c0a01613a170a13310c000000000000003a080a016b12030a01761801";
+
     private WireParsers() {}
 
     static List<Parser> all() {
         return List.of(
+                Parser.of(
+                        "client-metrics",
+                        () -> List.of(HexFormat.of().parseHex(SUM)),
+                        input -> OtlpReader.read(ByteBuffer.wrap(input)),
+                        IOException.class),
                 Parser.of(
                         "requests",
                         () -> messages("Request"),

@@ -75,7 +75,7 @@ public final class ConfigsCommand extends Tool {
     @Option(
             names = "--client-metrics",
             paramLabel = "<name>",
-            description = "Has no configs: clients' metrics are not collected.")
+            description = "A subscription to the metrics of clients.")
     private @Nullable String clientMetrics;
 
     @Option(names = "--user", paramLabel = "<name>", description = "A user.")

@@ -25,6 +25,7 @@ public final class BrokerDirectories {
     private final List<UUID> lackingRecords;
     private final Shard control;
     private Consumer<List<UUID>> failureTold = _ -> {};
+    private volatile List<UUID> cordoned = List.of();
 
     /**
      * @param found those of {@code configured} that the start could use
@@ -54,6 +55,15 @@ public final class BrokerDirectories {
     /** As of which metadata offset each of them had last served, as it remembered at the start. */
     public Map<UUID, Long> served() {
         return found.all().stream().collect(Collectors.toMap(LogDirectory::id, LogDirectory::servedOffset));
+    }
+
+    /** Those that take no new replicas (KIP-1066). */
+    public List<UUID> cordoned() {
+        return cordoned;
+    }
+
+    public void cordon(List<UUID> ids) {
+        cordoned = List.copyOf(ids);
     }
 
     public DirectoryMemory memory() {

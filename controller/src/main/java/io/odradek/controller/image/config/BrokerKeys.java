@@ -31,6 +31,7 @@ public final class BrokerKeys {
         chapters.put("Topics and replication", ReplicationKeys.ALL);
         chapters.put("Groups", GroupKeys.ALL);
         chapters.put("Transactions", TransactionKeys.ALL);
+        chapters.put("Console, balancing, metrics of clients", OperationKeys.ALL);
         return chapters;
     }
 

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 public final class ClientMetricsKeys {
     private ClientMetricsKeys() {}
 
-    private static final String NOT_YET = "clients' metrics are not collected yet.";
     private static final List<String> MATCHED = List.of(
             "client_id",
             "client_instance_id",
@@ -23,18 +22,27 @@ public final class ClientMetricsKeys {
             "client_source_address",
             "client_source_port");
 
-    private static final Map<String, ResourceKey<?>> BY_NAME = Stream.<ConfigKey<?>>of(
-                    ConfigKey.ofInt("interval.ms", 300_000, 100, 3_600_000, NOT_YET),
-                    key("metrics", ConfigType.LIST, "", ValueRule.list(), NOT_YET),
-                    key(
-                            "match",
-                            ConfigType.LIST,
-                            "",
-                            ValueRule.list(
-                                    "a list of name=regular expression, the names being " + String.join(", ", MATCHED),
-                                    ClientMetricsKeys::pattern),
-                            NOT_YET))
-            .map(key -> ResourceKey.alone(key.withoutEffect()))
+    public static final ConfigKey<Integer> INTERVAL_MS =
+            ConfigKey.ofInt("interval.ms", 300_000, 100, 3_600_000, "How often clients push their metrics.");
+
+    public static final ConfigKey<List<String>> METRICS = key(
+            "metrics",
+            ConfigType.LIST,
+            "",
+            ValueRule.list(),
+            "How the names of the metrics begin that are wanted; * for all.");
+
+    public static final ConfigKey<List<String>> MATCH = key(
+            "match",
+            ConfigType.LIST,
+            "",
+            ValueRule.list(
+                    "a list of name=regular expression, the names being " + String.join(", ", MATCHED),
+                    ClientMetricsKeys::pattern),
+            "Which clients are asked: those that fit every expression (RE2); empty: all.");
+
+    private static final Map<String, ResourceKey<?>> BY_NAME = Stream.<ConfigKey<?>>of(INTERVAL_MS, METRICS, MATCH)
+            .map(ResourceKey::alone)
             .collect(Collectors.collectingAndThen(
                     Collectors.toMap(ResourceKey::name, key -> key, (a, _) -> a, TreeMap::new),
                     java.util.Collections::unmodifiableMap));

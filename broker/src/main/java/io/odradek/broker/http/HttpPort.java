@@ -1,0 +1,88 @@
+package io.odradek.broker.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.odradek.controller.image.config.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadFactory;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** A port that speaks HTTP, at which nobody is held up by others who stop half-way. Thread-safe. */
+public final class HttpPort implements AutoCloseable {
+    private static final int BACKLOG = 128;
+
+    static {
+        // The JDK reads these once. Head and body leave apart, and the second would wait 40 ms.
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqHeaderSize", "32768");
+    }
+
+    private final HttpServer server;
+    private final Visitors visitors;
+
+    private HttpPort(HttpServer server, Visitors visitors) {
+        this.server = server;
+        this.visitors = visitors;
+    }
+
+    /**
+     * @param tls null: nothing is encrypted
+     * @param threads one for each request, of which there are never many
+     * @throws IOException when the address cannot be had; the end of a sentence
+     */
+    public static HttpPort open(HostPort at, @Nullable SSLContext tls, ThreadFactory threads, HttpHandler handler)
+            throws IOException {
+        var address =
+                at.host().isEmpty() ? new InetSocketAddress(at.port()) : new InetSocketAddress(at.host(), at.port());
+        HttpServer server;
+        try {
+            server = tls == null ? HttpServer.create(address, BACKLOG) : encrypting(address, tls);
+        } catch (IOException e) {
+            throw new IOException("%s cannot be opened (%s): choose another port.".formatted(at, e.getMessage()), e);
+        }
+        Visitors visitors = new Visitors(threads);
+        server.setExecutor(visitors);
+        server.createContext("/", exchange -> {
+            visitors.hasAsked();
+            handler.handle(exchange);
+        });
+        server.start();
+        return new HttpPort(server, visitors);
+    }
+
+    private static HttpServer encrypting(InetSocketAddress address, SSLContext tls) throws IOException {
+        HttpsServer server = HttpsServer.create(address, BACKLOG);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        return server;
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    /** Ends an exchange with plain text. */
+    public static void answer(HttpExchange exchange, int status, String text) throws IOException {
+        answer(exchange, status, "text/plain; charset=utf-8", text);
+    }
+
+    static void answer(HttpExchange exchange, int status, String type, String body) throws IOException {
+        try (exchange) {
+            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", type);
+            exchange.sendResponseHeaders(status, bytes.length);
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        visitors.close();
+    }
+}

@@ -1,0 +1,59 @@
+package io.odradek.broker.jmx;
+
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Percentiles in milliseconds, of about the last minute, estimated from the classes of a histogram of seconds. Confined. */
+final class Percentiles implements Reading {
+    private static final Map<String, Double> SHOWN = Map.of(
+            "50thPercentile",
+            0.5,
+            "75thPercentile",
+            0.75,
+            "95thPercentile",
+            0.95,
+            "98thPercentile",
+            0.98,
+            "99thPercentile",
+            0.99,
+            "999thPercentile",
+            0.999);
+
+    private final List<Rates> classes = new ArrayList<>();
+
+    @Override
+    public Map<String, Object> of(DataPointSnapshot point, double seconds, long requests) {
+        var histogram = (HistogramDataPointSnapshot) point;
+        ClassicHistogramBuckets buckets = histogram.getClassicBuckets();
+        for (int i = 0; i < buckets.size(); i++) {
+            if (i == classes.size()) {
+                classes.add(new Rates());
+            }
+            classes.get(i).advance((double) buckets.getCount(i), seconds);
+        }
+        Map<String, Object> shown =
+                new HashMap<>(Map.of("Count", requests, "Mean", histogram.getSum() * 1e3 / Math.max(1, requests)));
+        SHOWN.forEach((name, part) -> shown.put(name, percentile(buckets, part) * 1e3));
+        return shown;
+    }
+
+    private double percentile(ClassicHistogramBuckets buckets, double part) {
+        double left = part * classes.stream().mapToDouble(Rates::ofAMinute).sum();
+        double lower = 0;
+        // The last class has no end: its beginning stands for it.
+        for (int i = 0; i < classes.size() - 1 && left > 0; i++) {
+            double here = classes.get(i).ofAMinute();
+            if (left <= here) {
+                return lower + (buckets.getUpperBound(i) - lower) * left / here;
+            }
+            left -= here;
+            lower = buckets.getUpperBound(i);
+        }
+        return lower;
+    }
+}

@@ -1,0 +1,46 @@
+package io.odradek.broker.metrics;
+
+import io.odradek.log.io.ThreadTimes;
+import io.odradek.log.shard.Turn;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Whether this broker serves, and how busy it is. Thread-safe.
+ *
+ * @param loops that serve connections
+ */
+public record BrokerMetrics(BooleanSupplier inService, List<Turn> loops) implements MultiCollector {
+    /** Apache Kafka's numbers. */
+    private static final int STARTING = 1;
+
+    private static final int RUNNING = 3;
+
+    @Override
+    public MetricSnapshots collect() {
+        double busyNanos =
+                loops.stream().mapToLong(BrokerMetrics::busyNanos).average().orElse(0);
+        Families shown = new Families();
+        shown.gauge(
+                "kafka_server_kafkaserver_brokerstate",
+                "3 while this broker is ready, else 1",
+                inService.getAsBoolean() ? RUNNING : STARTING);
+        shown.counters(
+                "kafka_network_socketserver_busy_seconds",
+                "Time in which the mean network thread ran, or waited for a processor",
+                Map.of(Labels.EMPTY, busyNanos / 1e9));
+        return shown.snapshots();
+    }
+
+    private static long busyNanos(Turn loop) {
+        return Optional.ofNullable(loop.thread())
+                .map(ThreadTimes::now)
+                .map(times -> times.ranNanos() + times.queuedNanos())
+                .orElse(0L);
+    }
+}

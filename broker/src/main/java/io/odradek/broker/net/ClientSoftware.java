@@ -1,0 +1,22 @@
+package io.odradek.broker.net;
+
+/**
+ * The program at the other end of a connection, as it calls itself (KIP-511).
+ *
+ * @param port from which it connects
+ */
+public record ClientSoftware(String name, String version, int port) {
+    public static final ClientSoftware UNKNOWN = new ClientSoftware("", "", 0);
+
+    /** It is kept as long as the connection, which may be a stranger's. */
+    private static final int LENGTH_MAX = 128;
+
+    public ClientSoftware {
+        name = kept(name);
+        version = kept(version);
+    }
+
+    private static String kept(String said) {
+        return said.isEmpty() ? "unknown" : said.substring(0, Math.min(said.length(), LENGTH_MAX));
+    }
+}

@@ -1,0 +1,115 @@
+package io.odradek.broker.telemetry;
+
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.log.dir.KafkaUuid;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.GetTelemetrySubscriptionsRequest;
+import io.odradek.wire.message.GetTelemetrySubscriptionsResponse;
+import io.odradek.wire.message.PushTelemetryRequest;
+import io.odradek.wire.message.PushTelemetryResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.random.RandomGenerator;
+
+/**
+ * GetTelemetrySubscriptions and PushTelemetry. Clients hear of them only while there is a subscription, and may push to any broker:
+ * none has to remember what it asked for. Thread-safe.
+ *
+ * @param bytesMax {@code telemetry.max.bytes}
+ * @param random thread-safe
+ */
+public record TelemetryApis(Subscriptions subscriptions, ClientReports reports, int bytesMax, RandomGenerator random) {
+    public List<ApiHandler<?>> handlers() {
+        return List.of(
+                new Handler<>(ApiKey.GET_TELEMETRY_SUBSCRIPTIONS, subscriptions, this::subscribe),
+                new Handler<PushTelemetryRequest>(
+                        ApiKey.PUSH_TELEMETRY,
+                        subscriptions,
+                        (context, request) -> new PushTelemetryResponse(
+                                0, push(context, request).code())));
+    }
+
+    GetTelemetrySubscriptionsResponse subscribe(RequestContext context, GetTelemetrySubscriptionsRequest request) {
+        UUID instance =
+                request.clientInstanceId().equals(Uuids.ZERO) ? KafkaUuid.random(random) : request.clientInstanceId();
+        Subscriptions.Wanted wanted = subscriptions.of(context, instance);
+        // No codec, so nothing is unpacked on an event loop; and sums since the client's start, as Prometheus wants
+        // them.
+        return GetTelemetrySubscriptionsResponse.builder()
+                .clientInstanceId(instance)
+                .subscriptionId(wanted.id())
+                .pushIntervalMs(wanted.intervalMs())
+                .telemetryMaxBytes(bytesMax)
+                .requestedMetrics(wanted.prefixes())
+                .build();
+    }
+
+    ErrorCode push(RequestContext context, PushTelemetryRequest request) {
+        if (request.clientInstanceId().equals(Uuids.ZERO)) {
+            return ErrorCode.INVALID_REQUEST;
+        }
+        Subscriptions.Wanted wanted = subscriptions.of(context, request.clientInstanceId());
+        var client = new ClientReports.Client(
+                ConfigKey.shown(context.principal()), ConfigKey.shown(context.clientId()), request.clientInstanceId());
+        long now = context.shard().nanoTime();
+        if (request.subscriptionId() != wanted.id()) {
+            return ErrorCode.UNKNOWN_SUBSCRIPTION_ID;
+        }
+        if (!request.terminating() && reports.isEarly(client, wanted.intervalMs(), now)) {
+            return ErrorCode.THROTTLING_QUOTA_EXCEEDED;
+        }
+        if (request.compressionType() != 0) {
+            return ErrorCode.UNSUPPORTED_COMPRESSION_TYPE;
+        }
+        if (request.metrics().remaining() > bytesMax) {
+            return ErrorCode.TELEMETRY_TOO_LARGE;
+        }
+        try {
+            if (!wanted.prefixes().isEmpty()) {
+                reports.put(
+                        client,
+                        OtlpReader.read(request.metrics()).stream()
+                                .filter(wanted::has)
+                                .toList(),
+                        wanted.intervalMs(),
+                        now);
+            }
+            return ErrorCode.NONE;
+        } catch (IOException e) {
+            return ErrorCode.INVALID_RECORD;
+        }
+    }
+
+    private record Handler<Q extends Request>(
+            ApiKey key, Subscriptions subscriptions, BiFunction<RequestContext, Q, Response> answer)
+            implements ApiHandler<Q> {
+        @Override
+        public short minVersion() {
+            return 0;
+        }
+
+        @Override
+        public short maxVersion() {
+            return 0;
+        }
+
+        @Override
+        public boolean isOffered() {
+            return subscriptions.any();
+        }
+
+        @Override
+        public void handle(RequestContext context, Q request, Responder responder) {
+            responder.reply(answer.apply(context, request));
+        }
+    }
+}

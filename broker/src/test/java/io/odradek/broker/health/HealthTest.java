@@ -1,0 +1,73 @@
+package io.odradek.broker.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.Uuids;
+import io.odradek.wire.message.DescribeQuorumResponse.ReplicaState;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.pcollections.TreePVector;
+
+final class HealthTest {
+    private static List<Integer> ids(String digits) {
+        return digits.chars().mapToObj(digit -> digit - '0').toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # Of broker 1, with min.insync.replicas=2.
+            # leader | replicas | ISR | adding | caught up | why it may not stop
+             1 | 123  | 123 | '' | true  | ''
+             2 | 123  | 12  | '' | true  | min.insync.replicas: 1, such as spool-0
+             1 | 123  | 1   | '' | true  | no leader: 1, such as spool-0
+             1 | 1234 | 123 | '' | true  | ''
+             2 | 123  | 23  | '' | false | ''
+             2 | 231  | 23  | 1  | true  | ''
+            -1 | 123  | ''  | '' | true  | ''
+             1 | 1    | 1   | '' | true  | ''
+             1 | 12   | 12  | '' | true  | ''
+             2 | 23   | 2   | '' | true  | ''
+            """)
+    void aBrokerWaitsOnlyForWhatWaitingMends(
+            int leader, String replicas, String isr, String adding, boolean caughtUp, String why) {
+        var partition = new PartitionImage(
+                0, ids(replicas), ids(isr), List.of(), List.of(), ids(adding), List.of(), leader, 1, 1, false);
+        var topic = new TopicImage(new UUID(0, 9), "spool", TreePVector.singleton(partition));
+        var health = new ReplicaHealth(ClusterImage.EMPTY.apply(1, 1, ImageRecords.topic(topic)), 1);
+        assertEquals(caughtUp, health.againstCaughtUp().isEmpty());
+        List<String> against = health.againstStop(_ -> 2);
+        assertEquals(why.isEmpty() ? 0 : 1, against.size(), against::toString);
+        assertTrue(against.toString().contains(why), against::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # Of controller 1.
+            # voters | behind | caught up | may stop
+            123   | '' | true  | true
+            123   | 3  | true  | false
+            123   | 1  | false | true
+            1234  | 4  | true  | false
+            12345 | 5  | true  | true
+            12345 | 45 | true  | false
+            234   | 4  | true  | true
+            1     | '' | true  | true
+            """)
+    void aControllerStaysWhileTheMajorityNeedsIt(String voters, String behind, boolean caughtUp, boolean mayStop) {
+        var health = new QuorumHealth(
+                ids(voters).stream()
+                        .map(id -> new ReplicaState(
+                                id, Uuids.ZERO, 7, 60_000, ids(behind).contains(id) ? 50_000 : 60_000 - id))
+                        .toList(),
+                1);
+        assertEquals(caughtUp, health.againstCaughtUp().isEmpty());
+        assertEquals(mayStop, health.againstStop().isEmpty());
+    }
+}

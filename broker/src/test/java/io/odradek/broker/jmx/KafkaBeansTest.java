@@ -1,0 +1,81 @@
+package io.odradek.broker.jmx;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.concurrent.TimeUnit;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.Test;
+
+final class KafkaBeansTest {
+    private final MBeanServer server = MBeanServerFactory.newMBeanServer();
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final KafkaBeans beans = new KafkaBeans(server);
+    private long nanos;
+
+    /** With that happening in every five of them. */
+    private void pass(int seconds, Runnable meanwhile) {
+        for (int i = 0; i < seconds / 5; i++) {
+            meanwhile.run();
+            nanos += TimeUnit.SECONDS.toNanos(5);
+            beans.renew(registry.scrape(), nanos);
+        }
+    }
+
+    private double read(String bean, String attribute) throws JMException {
+        return ((Number) server.getAttribute(new ObjectName(bean), attribute)).doubleValue();
+    }
+
+    @Test
+    void aMeterFadesAndGoesWithItsTopic() throws JMException {
+        String bean = "kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=wool";
+        Counter bytes = Counter.builder()
+                .name("kafka_server_brokertopicmetrics_bytesin")
+                .labelNames("topic")
+                .withoutExemplars()
+                .register(registry);
+        pass(60, () -> bytes.labelValues("wool").inc(500));
+        assertEquals(100, read(bean, "OneMinuteRate"), 1e-6);
+        pass(60, () -> {});
+        assertEquals(6_000, read(bean, "Count"));
+        assertEquals(50, read(bean, "MeanRate"), 1e-6);
+        assertEquals(100 / Math.E, read(bean, "OneMinuteRate"), 1e-6);
+        pass(5, () -> bytes.remove("wool"));
+        assertFalse(server.isRegistered(new ObjectName(bean)));
+    }
+
+    @Test
+    void percentilesAreThoseOfLately() throws JMException {
+        String bean = "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce";
+        Histogram times = Histogram.builder()
+                .name(BeanNames.REQUESTS)
+                .labelNames("request")
+                .classicOnly()
+                .classicUpperBounds(0.01, 0.1, 0.2)
+                .withoutExemplars()
+                .register(registry);
+        pass(600, () -> times.labelValues("Produce").observe(0.15));
+        assertEquals(150, read(bean, "50thPercentile"), 1e-6);
+        pass(600, () -> times.labelValues("Produce").observe(0.004));
+        assertEquals(9.9, read(bean, "99thPercentile"), 0.01);
+        assertEquals(77, read(bean, "Mean"), 1e-6);
+    }
+
+    @Test
+    void idleIsWhatBusyLeaves() throws JMException {
+        Counter busy = Counter.builder()
+                .name("kafka_network_socketserver_busy_seconds")
+                .withoutExemplars()
+                .register(registry);
+        pass(60, () -> busy.inc(1));
+        assertEquals(0.8, read("kafka.network:type=SocketServer,name=NetworkProcessorAvgIdlePercent", "Value"), 1e-6);
+        assertEquals(
+                48e9, read("kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent", "Count"));
+    }
+}

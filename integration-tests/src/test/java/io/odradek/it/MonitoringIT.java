@@ -1,0 +1,164 @@
+package io.odradek.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Ports;
+import io.odradek.it.cluster.ProcessCluster;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** What probes, exporters and Prometheus see of running nodes. */
+@ExtendWith(LogTails.class)
+final class MonitoringIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    private final int port = Ports.free();
+
+    private ClusterSpec watched(String name, int nodes) {
+        return ClusterSpec.combined(name, nodes).with("metrics.listener", "127.0.0.{node}:" + port);
+    }
+
+    /** Until status and body, a blank between them, have {@code expected}. */
+    private void await(int node, String path, String expected) {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.%d:%d%s".formatted(node, port, path)))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            Await.until("%s at %s of node %d".formatted(expected, path, node), PATIENCE, () -> {
+                var answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+                return Pattern.compile(expected)
+                        .matcher(answer.statusCode() + " " + answer.body())
+                        .find();
+            });
+        }
+    }
+
+    @Test
+    void aNodeSaysWhenTheOthersNeedIt() throws Exception {
+        try (var cluster = ProcessCluster.start(watched("health", 3))) {
+            cluster.createTopic("wool", 3, 3, Map.of("min.insync.replicas", "2"));
+            await(1, "/health/caught-up", "^200 caught up");
+            await(1, "/health/safe-to-stop", "^200 safe to stop");
+
+            cluster.node(3).kill();
+            await(
+                    1,
+                    "/health/safe-to-stop",
+                    "^503 not safe to stop\n.*controllers \\[3].*\n.*min.insync.replicas: 3, such as wool-");
+            await(1, "/metrics", "isrshrinks_total [1-9]");
+
+            cluster.node(3).start();
+            await(3, "/health/caught-up", "^200 caught up");
+            await(1, "/health/safe-to-stop", "^200 safe to stop");
+            await(1, "/metrics", "isrexpands_total [1-9]");
+
+            cluster.node(2).kill();
+            cluster.node(3).kill();
+            await(1, "/health/ready?verbose", "^503 not ready\nNo active controller");
+        }
+    }
+
+    @Test
+    void aProducerIsSeenByItsOwnMetricsAndInApachesMBeans() throws Exception {
+        int jmx = Ports.free();
+        var spec = watched("mbeans", 1)
+                .withEnvironment("JMX_PORT", String.valueOf(jmx))
+                .withEnvironment(
+                        "KAFKA_JMX_OPTS",
+                        "-Dcom.sun.management.jmxremote.host=127.0.0.1 -Djava.rmi.server.hostname=127.0.0.1");
+        try (var cluster = ProcessCluster.start(spec)) {
+            cluster.createTopic("wool", 2, 1, Map.of());
+            cluster.admin()
+                    .incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "java"),
+                            List.of(
+                                    set("metrics", "*"),
+                                    set("interval.ms", "200"),
+                                    set("match", "client_software_name=apache-kafka-java"))))
+                    .all()
+                    .get();
+            assertThrows(
+                    ExecutionException.class,
+                    cluster.admin().deleteTopics(List.of("silk")).all()::get);
+            var bytes = new ByteArraySerializer();
+            try (var producer = new KafkaProducer<>(
+                    cluster.client(Map.of("client.id", "loom", "enable.metrics.push", "true")), bytes, bytes)) {
+                for (int i = 0; i < 7; i++) {
+                    producer.send(new ProducerRecord<>("wool", new byte[10])).get();
+                }
+                await(
+                        1,
+                        "/metrics",
+                        "kafka_client_producer_topic_record_send_total\\{client_id=\"loom\".*topic=\"wool\"} 7.0");
+            }
+            try (JMXConnector connector = JMXConnectorFactory.connect(
+                    new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:%d/jmxrmi".formatted(jmx)))) {
+                MBeanServerConnection beans = connector.getMBeanServerConnection();
+                await(beans, "kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec,topic=wool", "Count", 7L);
+                await(beans, "kafka.server:type=ReplicaManager,name=LeaderCount", "Value", 2);
+                await(beans, "kafka.server:type=raft-metrics", "current-leader", 1.0);
+                assertEquals(List.of(), missing(beans));
+            }
+        }
+    }
+
+    /** Of the names and attributes that the manual's table has. */
+    private static List<String> missing(MBeanServerConnection beans) throws Exception {
+        List<String> missing = new ArrayList<>();
+        List<String> rows = Files.readAllLines(Path.of("../docs/jmx.md")).stream()
+                .filter(line -> line.startsWith("| `kafka."))
+                .toList();
+        assertTrue(rows.size() > 10, rows::toString);
+        for (String row : rows) {
+            String[] cells = row.replaceAll("[` ]", "").split("\\|");
+            Set<String> wanted = new TreeSet<>(List.of(cells[2].split(",")));
+            for (ObjectName bean : beans.queryNames(new ObjectName(cells[1] + ",*"), null)) {
+                wanted.remove(String.valueOf(bean.getKeyProperty("name")));
+                Stream.of(beans.getMBeanInfo(bean).getAttributes())
+                        .forEach(attribute -> wanted.remove(attribute.getName()));
+            }
+            missing.addAll(wanted);
+        }
+        return missing;
+    }
+
+    private static void await(MBeanServerConnection beans, String name, String attribute, Object value) {
+        Await.until(
+                name + " to be " + value,
+                PATIENCE,
+                () -> value.equals(beans.getAttribute(new ObjectName(name), attribute)));
+    }
+
+    private static AlterConfigOp set(String key, String value) {
+        return new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+    }
+}
