@@ -88,6 +88,7 @@ final class MonitoringIT {
     }
 
     @Test
+    @SuppressWarnings("BanJNDI") // The port is that of this test's own node.
     void aProducerIsSeenByItsOwnMetricsAndInApachesMBeans() throws Exception {
         int jmx = Ports.free();
         var spec = watched("mbeans", 1)
