@@ -49,6 +49,8 @@ final class Outlet {
         if (first instanceof ReadableRegion region) {
             write(context, portion(context, region));
             if (sentOfFirst < region.count()) {
+                // Encrypted while the processor's cache still has it.
+                context.flush();
                 return true;
             }
             sentOfFirst = 0;

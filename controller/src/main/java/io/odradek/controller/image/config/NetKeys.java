@@ -58,7 +58,10 @@ public final class NetKeys {
                     "num.io.threads", 8, 1, THREADS_MAX, "Threads for disk work that would stall an event loop.")
             .dynamic();
     public static final ConfigKey<Integer> SEND_BUFFER = ofInt(
-            "socket.send.buffer.bytes", 102_400, -1, "Send buffer of a connection (SO_SNDBUF); -1: the system's.");
+            "socket.send.buffer.bytes",
+            -1,
+            -1,
+            "Send buffer of a connection (SO_SNDBUF); -1: the system's, which grows with what is sent. Apache Kafka's default, 102400, takes many system calls for one fetch.");
     public static final ConfigKey<Integer> RECEIVE_BUFFER = ofInt(
             "socket.receive.buffer.bytes",
             102_400,
