@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class HttpPort implements AutoCloseable {
     private static final int BACKLOG = 128;
 
+    /** The server copies each write into a buffer that the connection keeps. */
+    private static final int WRITE_BYTES = 16 << 10;
+
     static {
         // The JDK reads these once. Head and body leave apart, and the second would wait 40 ms.
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
@@ -76,7 +79,9 @@ public final class HttpPort implements AutoCloseable {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", type);
             exchange.sendResponseHeaders(status, bytes.length);
-            exchange.getResponseBody().write(bytes);
+            for (int at = 0; at < bytes.length; at += WRITE_BYTES) {
+                exchange.getResponseBody().write(bytes, at, Math.min(WRITE_BYTES, bytes.length - at));
+            }
         }
     }
 
