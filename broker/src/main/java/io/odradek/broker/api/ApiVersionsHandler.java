@@ -2,6 +2,7 @@ package io.odradek.broker.api;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.controller.image.ClusterImage;
@@ -14,7 +15,6 @@ import io.odradek.wire.message.ApiVersionsResponse.ApiVersion;
 import io.odradek.wire.message.ApiVersionsResponse.FinalizedFeatureKey;
 import io.odradek.wire.message.ApiVersionsResponse.SupportedFeatureKey;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,7 +30,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     private final MetadataView metadata;
     private final String clusterId;
     private final int nodeId;
-    private final List<ApiHandler<?>> others;
+    private final List<ApiHandler<?>> served;
 
     /**
      * @param others every other handler of the same port
@@ -40,14 +40,15 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         this.metadata = metadata;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
-        this.others = List.copyOf(others);
+        this.served = new HandlerRegistry(
+                        Stream.concat(others.stream(), Stream.of(this)).toList())
+                .all();
     }
 
     private List<ApiVersion> offered() {
-        return Stream.concat(others.stream(), Stream.of(this))
+        return served.stream()
                 .filter(ApiHandler::isOffered)
                 .map(ApiVersionsHandler::versions)
-                .sorted(Comparator.comparingInt(ApiVersion::apiKey))
                 .toList();
     }
 
