@@ -1,0 +1,35 @@
+{{/* A value as it was typed: Helm would print 604800000 as 6.048e+08. */}}
+{{- define "odradek.text" -}}
+{{ if kindIs "string" . }}{{ . }}{{ else if kindIs "slice" . }}{{ join "," . }}{{ else }}{{ toJson . }}{{ end }}
+{{- end }}
+
+{{/* What all nodes have in server.properties. */}}
+{{- define "odradek.properties" -}}
+{{- $replicas := min 3 .Values.brokers }}
+{{- $protocols := list }}
+{{- range list "client" "controller" "internal" (.Values.listeners.external.host | empty | ternary "" "external") | compact }}
+  {{- $protocols = append $protocols (printf "%s:%s" (upper .) (get $.Values.listeners .).protocol) }}
+{{- end }}
+{{- $settings := dict
+  "listener.security.protocol.map" $protocols
+  "inter.broker.listener.name" "INTERNAL"
+  "controller.listener.names" "CONTROLLER"
+  "log.dirs" "/var/lib/kafka/data/log"
+  "initial.broker.registration.timeout.ms" (mul 1000 .Values.startupSeconds)
+  "default.replication.factor" $replicas
+  "offsets.topic.replication.factor" $replicas
+  "transaction.state.log.replication.factor" $replicas
+  "min.insync.replicas" (max 1 (sub $replicas 1))
+  "transaction.state.log.min.isr" (max 1 (sub $replicas 1)) }}
+{{- range $key, $value := .Values.config }}
+  {{- if not (kindIs "invalid" $value) }}{{ $_ := set $settings $key $value }}{{ end }}
+{{- end }}
+{{- range $key, $value := $settings -}}
+{{ $key }}={{ include "odradek.text" $value | trim | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
+{{ end }}
+{{- end }}
+
+{{- define "odradek.files" -}}
+server.properties: | {{- include "odradek.properties" . | trim | nindent 2 }}
+{{ (.Files.Glob "files/*").AsConfig }}
+{{- end }}

@@ -1,0 +1,47 @@
+{{- $name := include "odradek.name" . -}}
+# For bootstrap.servers.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ quote $name }}
+  {{- include "odradek.metadata" . | nindent 2 }}
+spec:
+  selector: {{- include "odradek.selector" . | nindent 4 }}
+  ports:
+    - {name: client, port: 9092, targetPort: client}
+---
+# A name for each pod, ready or not: nodes must find each other to get ready, and go on leading while they wait to stop.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-nodes
+  {{- include "odradek.metadata" . | nindent 2 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "odradek.selector" . | nindent 4 }}
+  ports:
+    - {name: client, port: 9092, targetPort: client}
+    - {name: controller, port: 9093, targetPort: controller}
+    - {name: internal, port: 9094, targetPort: internal}
+    - {name: metrics, port: 9404, targetPort: metrics}
+{{- $external := .Values.listeners.external }}
+{{- if $external.host }}
+{{- range $id := until (int .Values.brokers) }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-{{ $id }}-external
+  {{- include "odradek.metadata" $ | nindent 2 }}
+  annotations: {{ toJson $external.annotations | replace "{id}" (toString $id) }}
+spec:
+  type: LoadBalancer
+  publishNotReadyAddresses: true
+  loadBalancerSourceRanges: {{ toJson $external.sourceRanges }}
+  selector:
+    statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $id }}
+  ports:
+    - {name: external, port: 9095, targetPort: external}
+{{- end }}
+{{- end }}

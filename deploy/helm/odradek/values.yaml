@@ -1,0 +1,99 @@
+# The manual is docs/kubernetes.md.
+
+# Built from deploy/Dockerfile and pushed to a registry of yours. Repository and tag are required.
+image:
+  repository: ""
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# Every pod is a broker, and its ordinal is its node.id.
+brokers: 3
+# So many of the first pods are controllers, too. Fixed at installation.
+controllers: 3
+# Fixed at installation. Empty: derived from the namespace and the release's name, so that every rendering gives the same.
+clusterId: ""
+clusterDomain: cluster.local
+
+# Keys of server.properties, such as `log.retention.hours: 72`. A change restarts the pods one by one.
+config: {}
+# Keys whose values are in Secrets, such as `ssl.keystore.password: {name: kafka-keys, key: password}`.
+secretConfig: {}
+# Names of Secrets, each mounted at /etc/kafka/secrets/NAME.
+secretMounts: []
+# More variables, as in a container's `env`.
+env: []
+
+listeners:
+  # all: every address of the pod. podIP: not localhost, so `kubectl port-forward` does not reach the listeners.
+  bind: all
+  # CLIENT, port 9092: clients inside Kubernetes.
+  client: {protocol: PLAINTEXT}
+  # CONTROLLER, port 9093: the quorum.
+  controller: {protocol: PLAINTEXT}
+  # INTERNAL, port 9094: replication.
+  internal: {protocol: PLAINTEXT}
+  # EXTERNAL, port 9095: clients outside, through one LoadBalancer Service per broker. Off while `host` is empty.
+  external:
+    protocol: SASL_SSL
+    # The advertised name, such as kafka-{id}.example.com. Here and in the annotations, {id} is the node.id.
+    host: ""
+    annotations: {}
+    sourceRanges: []
+
+# Only the cluster's own pods may reach CONTROLLER and INTERNAL.
+networkPolicy:
+  enabled: true
+  # Ports open to everybody beside CLIENT, EXTERNAL and the metrics, such as a console's.
+  extraPorts: []
+
+# Fixed at installation; the manual tells how volumes grow.
+storage:
+  size: 100Gi
+  # Empty: the default StorageClass.
+  className: ""
+
+# -Xmx. Network buffers may take as much again.
+heap: 1g
+resources:
+  requests: {cpu: "1", memory: 4Gi}
+  limits: {memory: 4Gi}
+
+# broker.rack is the label topology.kubernetes.io/zone of the Kubernetes node.
+rack:
+  # pod: from the pod, to which Kubernetes 1.35 and later copy it. node: an init container asks the API server, by a ClusterRole.
+  # auto: one of these, by the version of Kubernetes. none: no rack.
+  from: auto
+  # For `node`: an image with sh and curl.
+  image: curlimages/curl:8.11.1
+
+# required: a pod stays pending rather than be placed unevenly. preferred: it runs anyway.
+spread:
+  zones: preferred
+  hosts: preferred
+
+# How long a deleted pod goes on serving while it is not safe to stop. Then it stops all the same.
+safeToStopSeconds: 600
+# How long a node may take to answer /health/live after its start.
+startupSeconds: 1800
+# OnDelete: an upgrade restarts nothing, and you delete the pods.
+updateStrategy: RollingUpdate
+
+# On OpenShift, which chooses them, set runAsUser and fsGroup to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities: {drop: [ALL]}
+
+podAnnotations: {}
+podLabels: {}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
