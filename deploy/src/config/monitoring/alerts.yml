@@ -10,6 +10,15 @@ groups:
           summary: "{{ $labels.instance }} does not answer."
           action: "Look at its server.log, and start it again. The others go on while a majority of controllers is there."
 
+      # Also a broker that answers Prometheus but not the controllers, or that service discovery has dropped.
+      - alert: KafkaBrokerFenced
+        expr: max(kafka_controller_kafkacontroller_fencedbrokercount) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} brokers are fenced: they are down, or cannot reach the controllers."
+          action: "Start them, or check their network. One that is gone for good: kafka-cluster.sh unregister."
+
       - alert: KafkaNoActiveController
         expr: sum(kafka_controller_kafkacontroller_activecontrollercount) < 1 or absent(kafka_controller_kafkacontroller_activecontrollercount)
         for: 30s
@@ -49,8 +58,11 @@ groups:
           summary: "{{ $value }} log directories of {{ $labels.instance }} failed."
           action: "Its server.log names them and the cause. Exchange the disk, and start the broker again."
 
+      # No forecast in a disk's first hour, in which replicas are copied to it.
       - alert: KafkaDiskNearlyFull
-        expr: odradek_log_directory_usable_bytes < 5e9 or predict_linear(odradek_log_directory_usable_bytes[6h], 86400) < 0
+        expr: >-
+          odradek_log_directory_usable_bytes < 5e9
+          or (predict_linear(odradek_log_directory_usable_bytes[6h], 86400) < 0 and count_over_time(odradek_log_directory_usable_bytes[5h] offset 1h))
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -66,7 +78,7 @@ groups:
           action: "kafka-consumer-groups.sh --describe --group {{ $labels.consumergroup }} tells which partitions: add members, or find out what they wait for."
 
       - alert: KafkaEventLoopBlocked
-        expr: rate(odradek_loop_long_turns_total[5m]) > 0.02
+        expr: increase(odradek_loop_long_turns_total[5m]) > 6
         for: 10m
         labels: {severity: warning}
         annotations:

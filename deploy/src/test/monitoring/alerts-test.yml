@@ -1,4 +1,4 @@
-# promtool test rules deploy/src/test/monitoring/alerts-test.yml
+# For promtool; `check`, beside this file, runs it.
 rule_files: [../../config/monitoring/alerts.yml]
 evaluation_interval: 15s
 tests:
@@ -88,3 +88,40 @@ tests:
             exp_annotations:
               summary: "g is 6000 records behind in t, and more each minute."
               action: "kafka-consumer-groups.sh --describe --group g tells which partitions: add members, or find out what they wait for."
+
+  # A new disk takes its replicas in ten minutes, and then rests.
+  - interval: 1m
+    input_series:
+      - {series: 'odradek_log_directory_usable_bytes{instance="b", directory="/data"}', values: '9e11-3e9x10 8.7e11x120'}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: KafkaDiskNearlyFull}
+      - {eval_time: 90m, alertname: KafkaDiskNearlyFull}
+
+  # Faults that last: each alert fires after its own time, and not before.
+  - interval: 15s
+    input_series:
+      - {series: 'kafka_log_logmanager_offlinelogdirectorycount{instance="b"}', values: '1x80'}
+      - {series: 'kafka_controller_kafkacontroller_offlinepartitionscount{instance="b"}', values: '2x80'}
+      - {series: 'kafka_controller_kafkacontroller_fencedbrokercount{instance="b"}', values: '1x80'}
+      - {series: 'kafka_server_replicamanager_underreplicatedpartitions{instance="b"}', values: '9x80'}
+      - {series: 'odradek_loop_long_turns_total{instance="b"}', values: '0+1x80'}
+    promql_expr_test:
+      - eval_time: 0s
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaLogDirectoryFailed", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
+      - {eval_time: 15s, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaOfflinePartitions", alertstate="firing"})'}
+      - eval_time: 30s
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaOfflinePartitions", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+      - {eval_time: 4m, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaBrokerFenced", alertstate="firing"})'}
+      - eval_time: 5m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaBrokerFenced", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+      - {eval_time: 9m, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaUnderReplicated", alertstate="firing"})'}
+      - eval_time: 10m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaUnderReplicated", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+      - {eval_time: 10m, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaEventLoopBlocked", alertstate="firing"})'}
+      - eval_time: 13m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaEventLoopBlocked", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]

@@ -1,0 +1,87 @@
+package io.odradek.broker.app;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The names and labels that Prometheus has after a scrape, and what a query asks for in vain. */
+final class ScrapedSeries {
+    private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)(.*)$");
+    private static final Pattern MATCHER = Pattern.compile("(\\w+)\\s*(=~|!~|!=|=)\\s*\"([^\"]*)\"");
+    private static final Pattern GROUPING = Pattern.compile("\\b(?:by|without|on|ignoring)\\s*\\(([^)]*)\\)");
+
+    /** Any word that is no function, variable, or part of a number. */
+    private static final Pattern SELECTOR = Pattern.compile("(?<![\\w$])([a-zA-Z_]\\w*+)(?!\\s*\\()(\\{[^}]*}|)");
+
+    private static final Set<String> OPERATORS = Set.of("and", "or", "unless", "offset", "bool");
+    private static final Set<String> OF_THE_TARGET = Set.of("job", "instance");
+
+    /** By metric, the values of each label. */
+    private final Map<String, Map<String, Set<String>>> metrics = new HashMap<>(Map.of("up", Map.of()));
+
+    ScrapedSeries(String scraped) {
+        for (MatchResult sample : all(SAMPLE, scraped)) {
+            var labels = metrics.computeIfAbsent(sample.group(1), _ -> new HashMap<>());
+            for (MatchResult label : all(MATCHER, sample.group(2))) {
+                labels.computeIfAbsent(label.group(1), _ -> new HashSet<>()).add(label.group(3));
+            }
+        }
+    }
+
+    /**
+     * @param shown labels that a legend or a message takes from the query's result
+     */
+    List<String> lacking(String query, List<String> shown) {
+        List<String> lacking = new ArrayList<>();
+        List<String> grouped = all(GROUPING, query).stream()
+                .flatMap(grouping -> Pattern.compile(",").splitAsStream(grouping.group(1)))
+                .map(String::strip)
+                .toList();
+        for (MatchResult selector : all(SELECTOR, GROUPING.matcher(query).replaceAll(""))) {
+            if (!OPERATORS.contains(selector.group(1))) {
+                lacking.addAll(lacking(selector.group(1), selector.group(2), grouped.isEmpty() ? shown : grouped));
+            }
+        }
+        if (!grouped.isEmpty()) {
+            shown.stream().filter(label -> !grouped.contains(label)).forEach(label -> lacking.add("by " + label));
+        }
+        return lacking;
+    }
+
+    private List<String> lacking(String metric, String matchers, List<String> used) {
+        var labels = metrics.get(metric);
+        if (labels == null) {
+            return List.of(metric);
+        }
+        List<String> lacking = new ArrayList<>();
+        List<String> named = new ArrayList<>(used);
+        for (MatchResult matcher : all(MATCHER, matchers)) {
+            Set<String> values = labels.get(matcher.group(1));
+            String value = matcher.group(3);
+            if (values != null && matcher.group(2).equals("=") && !value.isEmpty() && !values.contains(value)) {
+                lacking.add(metric + "{" + matcher.group() + "}");
+            }
+            // To ask for the series without a label is right whether or not others have it.
+            if (!value.isEmpty() || !anyHas(matcher.group(1))) {
+                named.add(matcher.group(1));
+            }
+        }
+        named.stream()
+                .filter(label -> !OF_THE_TARGET.contains(label) && !labels.containsKey(label))
+                .forEach(label -> lacking.add(metric + "{" + label + "}"));
+        return lacking;
+    }
+
+    private boolean anyHas(String label) {
+        return metrics.values().stream().anyMatch(labels -> labels.containsKey(label));
+    }
+
+    private static List<MatchResult> all(Pattern pattern, String text) {
+        return pattern.matcher(text).results().toList();
+    }
+}
