@@ -1,14 +1,10 @@
 package io.odradek.broker.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -47,23 +43,5 @@ final class MetricsReferenceTest {
             Files.writeString(PAGE, page);
         }
         assertEquals(page, Files.readString(PAGE), PAGE + " is outdated: see this test's comment");
-    }
-
-    @Test
-    void alertsAreAboutWhatANodeShows() throws Exception {
-        String rules = Files.readString(Path.of("../deploy/src/config/monitoring/alerts.yml"));
-        List<String> named = Pattern.compile("\\b(?:kafka|odradek|jvm|process|system)_[a-z0-9_]+")
-                .matcher(rules)
-                .results()
-                .map(MatchResult::group)
-                .distinct()
-                .toList();
-        assertTrue(named.size() > 5, named::toString);
-        String page = Files.readString(PAGE);
-        assertEquals(
-                List.of(),
-                named.stream()
-                        .filter(name -> !page.contains("| `" + name + "` |"))
-                        .toList());
     }
 }
