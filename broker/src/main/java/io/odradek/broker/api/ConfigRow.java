@@ -52,7 +52,7 @@ final class ConfigRow {
                                         .toList()
                                 : List.of())
                 .configType(key.type().code())
-                .documentation(wish.documentation() ? key.doc() : null)
+                .documentation(wish.documentation() ? key.meaning() : null)
                 .build();
     }
 

@@ -87,6 +87,11 @@ public record ConfigKey<T>(
         return traits.contains(trait);
     }
 
+    /** What people are told of it. */
+    public String meaning() {
+        return (is(Trait.WITHOUT_EFFECT) ? "No effect: " : "") + doc;
+    }
+
     public boolean sensitive() {
         return type == ConfigType.PASSWORD;
     }

@@ -54,7 +54,7 @@ final class ConfigReference {
                                 key.synonyms().stream()
                                         .map(synonym -> "`" + synonym.key().name() + "`")
                                         .collect(Collectors.joining(", ")),
-                                meaning(key.key())))
+                                key.key().meaning()))
                 .collect(Collectors.joining());
     }
 
@@ -68,7 +68,7 @@ final class ConfigReference {
                                         value(key),
                                         byDefault(key),
                                         when(key),
-                                        meaning(key)))
+                                        key.meaning()))
                         .collect(Collectors.joining());
     }
 
@@ -93,10 +93,6 @@ final class ConfigReference {
             return "never";
         }
         return key.readOnly() ? "at the start" : "at once";
-    }
-
-    private static String meaning(ConfigKey<?> key) {
-        return (key.is(Trait.WITHOUT_EFFECT) ? "No effect: " : "") + key.doc();
     }
 
     /** For the help of kafka-configs.sh: the kind of resource, the key, its values. */
