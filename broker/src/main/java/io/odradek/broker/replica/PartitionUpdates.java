@@ -22,7 +22,9 @@ final class PartitionUpdates {
     private final int self;
     private final ClusterImage newer;
     private final Map<PartitionKey, PartitionUpdate> updates = new HashMap<>();
-    private final Map<String, TopicSettings> settingsOf = new HashMap<>();
+
+    /** By a topic's own configs, which thousands share: a failover waits while they are parsed. */
+    private final Map<Map<String, String>, TopicSettings> settingsOf = new HashMap<>();
 
     private PartitionUpdates(TopicSettings.Source topics, int self, ClusterImage newer) {
         this.topics = topics;
@@ -94,7 +96,7 @@ final class PartitionUpdates {
     }
 
     private TopicSettings settings(String topic) {
-        return settingsOf.computeIfAbsent(topic, name -> topics.of(newer, name));
+        return settingsOf.computeIfAbsent(newer.configsOf(ConfigResource.topic(topic)), _ -> topics.of(newer, topic));
     }
 
     private boolean wasMine(ClusterImage before, UUID topicId, int partition) {
