@@ -1,0 +1,99 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.Broker;
+import io.odradek.tools.explain.facts.Directory;
+import io.odradek.tools.explain.facts.Facts;
+import io.odradek.tools.explain.facts.Partition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Log directories that are full or have failed. Pure. */
+record DiskRules(Facts facts, Commands commands) {
+
+    /**
+     * @param everywhere also about directories that hold none of the partitions in question
+     */
+    List<Finding> findings(boolean everywhere) {
+        List<Finding> findings = new ArrayList<>();
+        for (Broker broker : facts.brokers()) {
+            for (Directory directory : facts.after().directoriesOf(broker.id())) {
+                if (!directory.failed() && !directory.isFull() && !directory.isNearlyFull()) {
+                    continue;
+                }
+                List<Partition> hit = facts.where(one -> directory.failed()
+                        ? one.replicas().contains(broker.id())
+                                && facts.after().home(broker.id(), one.id()).isEmpty()
+                        : directory.sizes().containsKey(one.id()));
+                if (everywhere || !hit.isEmpty()) {
+                    findings.add(
+                            directory.failed()
+                                    ? failed(broker.id(), directory, hit)
+                                    : full(broker.id(), directory, hit));
+                }
+            }
+        }
+        return findings;
+    }
+
+    /** Whether a disk is why this replica does not keep up. */
+    boolean explains(int broker, Partition partition) {
+        return facts.after()
+                .home(broker, partition.id())
+                .map(Directory::isFull)
+                .orElseGet(() -> facts.after().directoriesOf(broker).stream().anyMatch(Directory::failed));
+    }
+
+    private Finding failed(int broker, Directory directory, List<Partition> hit) {
+        return Finding.problem(
+                "directory-failed",
+                "The log directory %s of broker %d has failed, and stays offline until the broker restarts.%s"
+                        .formatted(
+                                directory.path(),
+                                broker,
+                                hit.isEmpty()
+                                        ? ""
+                                        : " The broker has no working replica of " + Words.partitions(hit) + "."),
+                "Check or replace that disk (server.log has the error), then restart broker %d once this says it is safe:"
+                        .formatted(broker),
+                commands.explain("--stop ?", broker));
+    }
+
+    private Finding full(int broker, Directory directory, List<Partition> hit) {
+        Map<String, Long> byTopic = new TreeMap<>();
+        directory.sizes().forEach((partition, size) -> byTopic.merge(partition.topic(), size, Long::sum));
+        String text = "The disk of %s on broker %d is %s, with %s left.%s Replicas take %s of it."
+                .formatted(
+                        directory.path(),
+                        broker,
+                        directory.isFull() ? "full" : "nearly full",
+                        Words.bytes(directory.usableBytes()),
+                        directory.isFull() && !hit.isEmpty()
+                                ? " Appends to " + Words.partitions(hit)
+                                        + " fail there with KAFKA_STORAGE_ERROR until there is room."
+                                : "",
+                        Words.bytes(byTopic.values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum()));
+        List<String> next = new ArrayList<>(
+                List.of("Enlarge the disk, remove other files from it, or move replicas away; no restart is needed."));
+        byTopic.entrySet().stream()
+                .filter(topic -> !topic.getKey().startsWith("__") && topic.getValue() > 0)
+                .max(Map.Entry.comparingByValue())
+                .ifPresent(largest -> {
+                    long partitions = directory.sizes().keySet().stream()
+                            .filter(one -> one.topic().equals(largest.getKey()))
+                            .count();
+                    next.add("Or keep less of the largest topic there, %s (%s). This shows what half would cost:"
+                            .formatted(largest.getKey(), Words.bytes(largest.getValue())));
+                    next.add(commands.explain(
+                            "--topic ? --set ?",
+                            largest.getKey(),
+                            "retention.bytes=" + largest.getValue() / partitions / 2));
+                });
+        return directory.isFull()
+                ? new Finding(Severity.PROBLEM, "disk-full", text, next)
+                : new Finding(Severity.WARNING, "disk-nearly-full", text, next);
+    }
+}

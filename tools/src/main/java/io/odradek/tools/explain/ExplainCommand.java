@@ -1,0 +1,221 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.Tool;
+import io.odradek.tools.explain.facts.Address;
+import io.odradek.tools.explain.gather.Bootstrap;
+import io.odradek.tools.explain.gather.Timing;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code kafka-explain.sh}. */
+@Command(
+        name = "kafka-explain.sh",
+        sortOptions = false,
+        description =
+                "Say what is wrong, why, and what to type next. Without a question it checks the whole cluster. It changes nothing.",
+        footer =
+                "%nExit status: 0 no problem, or safe (warnings are possible); 1 wrong arguments; 2 a problem, or not safe; 3 no problem found, but something could not be checked.")
+public final class ExplainCommand extends Tool {
+    private static final int PROBLEM = 2;
+    private static final int INCOMPLETE = 3;
+
+    @Mixin
+    private AdminConnection connection = new AdminConnection();
+
+    @Option(
+            names = "--topic",
+            paramLabel = "<topic>",
+            description = "Why is it without a leader, under-replicated or slow?")
+    private @Nullable String topic;
+
+    @Option(names = "--partition", paramLabel = "<number>", description = "With --topic: only this partition.")
+    private @Nullable Integer partition;
+
+    @Option(names = "--group", paramLabel = "<group>", description = "Why does this consumer group not move?")
+    private @Nullable String group;
+
+    @Option(
+            names = "--stop",
+            paramLabel = "<id,...>",
+            description = "Is it safe to stop these nodes now, and what would happen?")
+    private @Nullable String stop;
+
+    @Option(names = "--addresses", description = "Which addresses are clients told, and do they work from here?")
+    private boolean addresses;
+
+    @Option(
+            names = "--set",
+            paramLabel = "<key=value>",
+            description =
+                    "What would this change do to the --topic, --group, --broker or --broker-defaults? Once for each key.")
+    private List<String> set = new ArrayList<>();
+
+    @Option(names = "--broker", paramLabel = "<id>", description = "With --set: one broker.")
+    private @Nullable Integer broker;
+
+    @Option(names = "--broker-defaults", description = "With --set: all brokers.")
+    private boolean brokerDefaults;
+
+    @Option(names = "--json", description = "Answer with one line of JSON.")
+    private boolean json;
+
+    @Option(
+            names = "--sample-ms",
+            paramLabel = "<ms>",
+            description = "Time between the two samples. Default: 2000, or 7000 where a group may be stuck.")
+    private @Nullable Integer sampleMs;
+
+    @Option(
+            names = "--timeout-ms",
+            paramLabel = "<ms>",
+            description = "How long each step waits for answers. Default: 3000.")
+    private int timeoutMs = (int) Timing.DEFAULT.patience().toMillis();
+
+    @Option(names = "--scripts-in", hidden = true)
+    private String scripts = "bin";
+
+    public static void main(String[] args) {
+        // The client's warnings about brokers that do not answer would bury the findings about them.
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "off");
+        Launcher.runAndExit(new ExplainCommand(), args);
+    }
+
+    @Override
+    public Integer call() {
+        Explanation explanation = ask(question(), timing());
+        (json ? List.of(explanation.json()) : ExplanationText.lines(explanation)).forEach(out()::println);
+        return status(explanation);
+    }
+
+    static int status(Explanation explanation) {
+        if (explanation.severity() == Severity.PROBLEM) {
+            return PROBLEM;
+        }
+        return explanation.findings().stream()
+                        .map(Finding::cause)
+                        .anyMatch(Set.of(GapRules.DENIED, GapRules.MISSED)::contains)
+                ? INCOMPLETE
+                : 0;
+    }
+
+    private Function<Explainer, Explanation> question() {
+        List<String> given = Stream.of("topic", "group", "stop", "addresses", "broker", "broker-defaults")
+                .filter(this::isGiven)
+                .toList();
+        require(given.size() <= 1, "Ask one question at a time, not --" + String.join(" and --", given));
+        require(
+                partition == null || (topic != null && set.isEmpty()),
+                "--partition goes with --topic, and not with --set");
+        require(
+                Stream.of(topic, group).noneMatch(name -> name != null && name.isBlank()),
+                "The name after --topic or --group is empty");
+        if (!set.isEmpty()) {
+            ConfigResource resource = resource();
+            Map<String, String> changes = changes();
+            return explainer -> explainer.config(resource, changes);
+        }
+        require(
+                broker == null && !brokerDefaults,
+                "--broker and --broker-defaults need --set key=value; without them all brokers are checked");
+        if (topic != null) {
+            String name = topic.strip();
+            return explainer -> partition == null ? explainer.topic(name) : explainer.partition(name, partition);
+        }
+        if (group != null) {
+            String name = group;
+            return explainer -> explainer.group(name);
+        }
+        if (stop != null) {
+            List<String> ids = Stream.of(stop.split(",", -1)).map(String::strip).toList();
+            require(
+                    ids.stream().allMatch(id -> id.matches("\\d{1,10}") && Long.parseLong(id) <= Integer.MAX_VALUE),
+                    "--stop takes node ids, such as 2 or 2,3, not '" + stop + "'");
+            return explainer ->
+                    explainer.stop(ids.stream().map(Integer::valueOf).collect(Collectors.toSet()));
+        }
+        return addresses ? Explainer::addresses : Explainer::cluster;
+    }
+
+    private ConfigResource resource() {
+        if (topic != null) {
+            return new ConfigResource(ConfigResource.Type.TOPIC, topic.strip());
+        }
+        if (group != null) {
+            return new ConfigResource(ConfigResource.Type.GROUP, group);
+        }
+        require(broker != null || brokerDefaults, "--set needs --topic, --group, --broker or --broker-defaults");
+        return new ConfigResource(ConfigResource.Type.BROKER, Objects.toString(broker, ""));
+    }
+
+    private Map<String, String> changes() {
+        Map<String, String> changes = new TreeMap<>();
+        for (String pair : set) {
+            String[] parts = pair.split("=", 2);
+            require(parts.length == 2 && !parts[0].isBlank(), "--set takes key=value, not '" + pair + "'");
+            // Brackets are how kafka-configs.sh takes a list.
+            String value = parts[1].strip().replaceFirst("^\\[(.*)]$", "$1");
+            require(changes.put(parts[0].strip(), value) == null, "--set names " + parts[0].strip() + " twice");
+        }
+        return changes;
+    }
+
+    private Timing timing() {
+        require(
+                timeoutMs >= 100 && (sampleMs == null || sampleMs >= 100),
+                "--timeout-ms and --sample-ms are milliseconds, 100 or more");
+        Duration patience = Duration.ofMillis(timeoutMs);
+        return sampleMs == null
+                ? new Timing(patience, Timing.DEFAULT.window(), Timing.DEFAULT.groupWindow())
+                : new Timing(patience, Duration.ofMillis(sampleMs), Duration.ofMillis(sampleMs));
+    }
+
+    private Explanation ask(Function<Explainer, Explanation> question, Timing timing) {
+        Properties settings = connection.properties();
+        List<Address> given = Stream.of(settings.getProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG)
+                        .split(","))
+                .map(text -> Address.parse(text)
+                        .orElseThrow(() -> usage("--bootstrap-server takes host:port, not '" + text + "'")))
+                .distinct()
+                .toList();
+        AdminClientConfig config = new AdminClientConfig(settings);
+        Bootstrap bootstrap = Bootstrap.ask(given, config, timing.patience());
+        if (bootstrap.answering().isEmpty()) {
+            return new Explanation(
+                    "Why does the cluster not answer?",
+                    List.of(AddressRules.unreachable(
+                            bootstrap, config.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG))));
+        }
+        String answering = bootstrap.answering().getFirst().toString();
+        settings.setProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, answering);
+        Commands commands = new Commands(
+                scripts,
+                answering,
+                connection.commandConfig().map(Path::toString).orElse(null));
+        Admin admin = Admin.create(settings);
+        try {
+            return question.apply(new Explainer(admin, timing, bootstrap.told(), commands));
+        } finally {
+            // Calls that a frozen broker still owes are not waited for.
+            admin.close(Duration.ofMillis(100));
+        }
+    }
+}

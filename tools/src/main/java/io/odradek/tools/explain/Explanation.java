@@ -1,0 +1,67 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.cli.Json;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The answer to a question, the worst findings first. Pure. */
+public record Explanation(String question, List<Finding> findings) {
+    private static final int OF_ONE_CAUSE = 4;
+
+    public Explanation {
+        findings = List.copyOf(findings);
+    }
+
+    /** Sorts the findings, and keeps a few warnings or problems of each cause. */
+    static Explanation of(String question, List<Finding> all) {
+        Map<String, List<Finding>> byCause = all.stream()
+                .sorted(Comparator.comparing(Finding::severity).reversed())
+                .collect(Collectors.groupingBy(
+                        one -> one.severity() + one.cause(), LinkedHashMap::new, Collectors.toList()));
+        List<Finding> kept = new ArrayList<>();
+        for (List<Finding> same : byCause.values()) {
+            if (same.size() <= OF_ONE_CAUSE || same.getFirst().severity() == Severity.OK) {
+                kept.addAll(same);
+            } else {
+                kept.addAll(same.subList(0, OF_ONE_CAUSE - 1));
+                kept.add(new Finding(
+                        same.getFirst().severity(),
+                        same.getFirst().cause(),
+                        Words.count(same.size() - OF_ONE_CAUSE + 1, "more finding") + " have this cause.",
+                        List.of("Deal with those above and ask again, or ask about one topic or group.")));
+            }
+        }
+        return new Explanation(question, kept);
+    }
+
+    public Severity severity() {
+        return findings.stream()
+                .map(Finding::severity)
+                .max(Comparator.naturalOrder())
+                .orElse(Severity.OK);
+    }
+
+    public String json() {
+        return Json.write(Json.object(
+                "question",
+                question,
+                "severity",
+                severity().word(),
+                "findings",
+                findings.stream()
+                        .map(one -> Json.object(
+                                "severity",
+                                one.severity().word(),
+                                "cause",
+                                one.cause(),
+                                "text",
+                                one.text(),
+                                "next",
+                                one.next()))
+                        .toList()));
+    }
+}

@@ -1,0 +1,218 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.Broker;
+import io.odradek.tools.explain.facts.Facts;
+import io.odradek.tools.explain.facts.Partition;
+import io.odradek.tools.explain.facts.Sample;
+import io.odradek.tools.explain.facts.Settings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Why replicas are out of sync, where neither a missing broker nor a disk explains it. Pure. */
+record FollowerRules(Facts facts, Commands commands) {
+    private static final long RAISED_RATE_MIN = 10L << 20;
+
+    private enum Reason {
+        BLOCKED_MOVE,
+        THROTTLED_MOVE,
+        MOVE,
+        THROTTLED,
+        ALL_BEHIND,
+        BEHIND
+    }
+
+    /** A reason, and the broker at which to look for it. */
+    private record Cause(Reason reason, int broker) {}
+
+    private record Replica(Partition partition, int broker) {}
+
+    private record Throttle(int broker, String key, long rate) {}
+
+    List<Finding> findings() {
+        Map<Cause, List<Replica>> byCause = new LinkedHashMap<>();
+        for (Partition partition : facts.where(Partition::hasLeader)) {
+            for (int broker : partition.outOfSync()) {
+                Replica replica = new Replica(partition, broker);
+                cause(replica)
+                        .ifPresent(cause -> byCause.computeIfAbsent(cause, _ -> new ArrayList<>())
+                                .add(replica));
+            }
+        }
+        return byCause.entrySet().stream()
+                .map(one -> finding(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    private Optional<Cause> cause(Replica replica) {
+        Partition partition = replica.partition;
+        boolean moves = facts.adding(partition).contains(replica.broker);
+        if (isExplained(partition, replica.broker)) {
+            return moves ? Optional.of(new Cause(Reason.BLOCKED_MOVE, replica.broker)) : Optional.empty();
+        }
+        if (throttles(replica).findAny().isPresent()) {
+            return Optional.of(new Cause(moves ? Reason.THROTTLED_MOVE : Reason.THROTTLED, replica.broker));
+        }
+        if (moves) {
+            return Optional.of(new Cause(Reason.MOVE, replica.broker));
+        }
+        boolean allBehind = partition.isr().size() == 1
+                && partition.replicas().size() > 2
+                && partition.outOfSync().stream().noneMatch(id -> isExplained(partition, id));
+        return Optional.of(
+                allBehind
+                        ? new Cause(Reason.ALL_BEHIND, partition.leader())
+                        : new Cause(Reason.BEHIND, replica.broker));
+    }
+
+    private boolean isExplained(Partition partition, int broker) {
+        return facts.isAway(broker) || new DiskRules(facts, commands).explains(broker, partition);
+    }
+
+    private Stream<Throttle> throttles(Replica replica) {
+        return Stream.concat(
+                throttle("leader", replica.partition, replica.partition.leader()),
+                throttle("follower", replica.partition, replica.broker));
+    }
+
+    private Stream<Throttle> throttle(String side, Partition partition, int broker) {
+        String key = side + ".replication.throttled.rate";
+        long rate = facts.broker(broker)
+                .map(Broker::settings)
+                .orElse(Settings.UNKNOWN)
+                .number(key, Long.MAX_VALUE);
+        if (rate == Long.MAX_VALUE) {
+            return Stream.empty();
+        }
+        String listed = ","
+                + facts.settings(partition)
+                        .text(side + ".replication.throttled.replicas")
+                        .replace(" ", "") + ",";
+        return listed.equals(",*,") || listed.contains("," + partition.id().partition() + ":" + broker + ",")
+                ? Stream.of(new Throttle(broker, key, rate))
+                : Stream.empty();
+    }
+
+    private Finding finding(Cause cause, List<Replica> replicas) {
+        String partitions = Words.partitions(
+                replicas.stream().map(Replica::partition).distinct().toList());
+        String moving = "A reassignment copies %s to broker %d".formatted(partitions, cause.broker);
+        String behind = "Broker %d runs, but is out of sync for %s".formatted(cause.broker, partitions);
+        String list = commands.of("reassign-partitions", "--list");
+        return switch (cause.reason) {
+            case BLOCKED_MOVE ->
+                Finding.warning(
+                        "reassignment-blocked",
+                        moving + ", and cannot end while that broker or its disk is out of service.",
+                        "Bring broker %d back, or take the move back with --cancel and the plan's file."
+                                .formatted(cause.broker),
+                        list);
+            case THROTTLED_MOVE -> throttled("reassignment-throttled", moving, replicas);
+            case MOVE ->
+                Finding.warning(
+                        "reassignment-running",
+                        moving + ", without a throttle." + progress(replicas),
+                        "Wait for it to end:",
+                        list);
+            case THROTTLED ->
+                throttled("replication-throttled", behind + ", which no reassignment moves there", replicas);
+            case ALL_BEHIND ->
+                Finding.warning(
+                        "all-followers-slow",
+                        "Every follower of %s runs but is out of sync, so only the leader, broker %d, has the newest records.%s Probably they cannot reach the leader, or producers write faster than their disks or the network can copy."
+                                .formatted(partitions, cause.broker, progress(replicas)),
+                        "Check the disks of %s, and the address at which they reach broker %d:"
+                                .formatted(
+                                        Words.ids(
+                                                "broker",
+                                                replicas.stream()
+                                                        .map(Replica::broker)
+                                                        .distinct()
+                                                        .toList()),
+                                        cause.broker),
+                        commands.explain("--addresses"));
+            case BEHIND ->
+                Finding.warning(
+                        "follower-slow",
+                        behind + "." + progress(replicas)
+                                + " Unless it has just started, its disk or network is probably slow.",
+                        "If the gap does not close, check disk, network and server.log of broker %d. Watch it:"
+                                .formatted(cause.broker),
+                        commands.explain(
+                                "--topic ? --sample-ms 10000",
+                                replicas.getFirst().partition.topic()));
+        };
+    }
+
+    private Finding throttled(String cause, String opening, List<Replica> replicas) {
+        List<Throttle> throttles = replicas.stream()
+                .flatMap(this::throttles)
+                .distinct()
+                .sorted(Comparator.comparingLong(Throttle::rate))
+                .limit(4)
+                .toList();
+        Throttle lowest = throttles.getFirst();
+        List<String> next = new ArrayList<>(List.of("If disks and network have room, raise the limit:"));
+        throttles.forEach(one -> next.add(commands.of(
+                "configs",
+                "--alter --broker ? --add-config ?",
+                one.broker,
+                one.key + "=" + Math.max(RAISED_RATE_MIN, 2 * Math.min(one.rate, Long.MAX_VALUE / 2)))));
+        long gap = gap(facts.after(), replicas);
+        return new Finding(
+                Severity.WARNING,
+                cause,
+                "%s. Copying is limited to %s/s by %s of broker %d.%s"
+                        .formatted(
+                                opening,
+                                Words.bytes(lowest.rate),
+                                lowest.key,
+                                lowest.broker,
+                                isMeasured(replicas) && lowest.rate > 0
+                                        ? " The missing %s take about %s at that rate."
+                                                .formatted(Words.bytes(gap), Words.time(gap * 1000 / lowest.rate))
+                                        : ""),
+                next);
+    }
+
+    private String progress(List<Replica> replicas) {
+        if (!isMeasured(replicas)) {
+            return "";
+        }
+        long gap = gap(facts.after(), replicas);
+        long gained = gap(facts.before(), replicas) - gap;
+        if (gap == 0) {
+            return " The logs are as long as the leader's by now.";
+        }
+        String window = Words.time(facts.windowMs());
+        return gained > 0
+                ? " The gap is %s; at the pace of the last %s it closes in %s."
+                        .formatted(
+                                Words.bytes(gap), window, Words.time((long) ((double) gap / gained * facts.windowMs())))
+                : " The gap is %s, and %s in %s."
+                        .formatted(
+                                Words.bytes(gap),
+                                gained == 0 ? "did not shrink" : "grew by " + Words.bytes(-gained),
+                                window);
+    }
+
+    private boolean isMeasured(List<Replica> replicas) {
+        Set<Integer> measured = facts.after().directories().keySet();
+        return replicas.stream()
+                .allMatch(one -> measured.contains(one.broker) && measured.contains(one.partition.leader()));
+    }
+
+    private static long gap(Sample sample, List<Replica> replicas) {
+        return replicas.stream()
+                .mapToLong(one -> Math.max(
+                        0,
+                        sample.size(one.partition.leader(), one.partition.id())
+                                - sample.size(one.broker, one.partition.id())))
+                .sum();
+    }
+}

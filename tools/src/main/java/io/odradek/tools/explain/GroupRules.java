@@ -1,0 +1,297 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.Facts;
+import io.odradek.tools.explain.facts.Group;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Why one group does not move. Pure.
+ *
+ * @param asked whether the question is about this group; otherwise only records that are overdue count
+ */
+record GroupRules(Facts facts, Commands commands, Group before, Group now, boolean asked) {
+
+    static List<Finding> ofAll(Facts facts, Commands commands, boolean asked) {
+        return new TreeMap<>(facts.after().groups())
+                .values().stream()
+                        .flatMap(now -> new GroupRules(
+                                        facts,
+                                        commands,
+                                        facts.before().groups().getOrDefault(now.id(), now),
+                                        now,
+                                        asked)
+                                .findings().stream())
+                        .toList();
+    }
+
+    private List<Finding> findings() {
+        if (before.rebalancing() && now.rebalancing()) {
+            return List.of(rebalancing());
+        }
+        List<TopicPartition> known = now.committed().keySet().stream()
+                .filter(facts.after().ends()::containsKey)
+                .filter(one -> asked || now.owner(one).isPresent())
+                .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
+                .toList();
+        List<Finding> findings = new ArrayList<>();
+        List<TopicPartition> outside = known.stream().filter(this::isOutside).toList();
+        if (!outside.isEmpty()) {
+            findings.add(outOfRange(outside));
+        }
+        List<TopicPartition> standing =
+                known.stream().filter(one -> !isOutside(one) && stands(one)).toList();
+        List<TopicPartition> unowned =
+                standing.stream().filter(one -> now.owner(one).isEmpty()).toList();
+        List<TopicPartition> owned =
+                standing.stream().filter(one -> now.owner(one).isPresent()).toList();
+        if (!unowned.isEmpty() && !now.rebalancing()) {
+            findings.add(unread(unowned));
+        }
+        if (!owned.isEmpty()) {
+            findings.add(stalled(owned, known));
+        }
+        List<TopicPartition> losing = known.stream()
+                .filter(one -> read(one) > 0 && isOverdue(one) && facts.written(one) > 1.5 * read(one))
+                .toList();
+        if (!losing.isEmpty()) {
+            findings.add(slow(losing));
+        }
+        if (asked) {
+            findings.add(state(known));
+        }
+        return findings;
+    }
+
+    private long offset(TopicPartition partition) {
+        return now.committed().getOrDefault(partition, 0L);
+    }
+
+    private long read(TopicPartition partition) {
+        return offset(partition) - before.committed().getOrDefault(partition, offset(partition));
+    }
+
+    private boolean isOverdue(TopicPartition partition) {
+        return facts.logs().isOverdue(partition, offset(partition));
+    }
+
+    private boolean isOutside(TopicPartition partition) {
+        return offset(partition) < facts.logs().starts().getOrDefault(partition, 0L)
+                || offset(partition) > facts.after().ends().getOrDefault(partition, Long.MAX_VALUE);
+    }
+
+    /** Records were there to read all the time, in front of any open transaction, and none was committed. */
+    private boolean stands(TopicPartition partition) {
+        return before.committed().containsKey(partition)
+                && read(partition) == 0
+                && offset(partition) < facts.before().stable().getOrDefault(partition, 0L)
+                && (asked || isOverdue(partition));
+    }
+
+    private String lag(List<TopicPartition> partitions) {
+        return records(partitions, one -> facts.after().ends().getOrDefault(one, 0L) - offset(one));
+    }
+
+    private static String records(List<TopicPartition> partitions, ToLongFunction<TopicPartition> each) {
+        return Words.count(
+                partitions.stream()
+                        .mapToLong(one -> Math.max(0, each.applyAsLong(one)))
+                        .sum(),
+                "record");
+    }
+
+    private String window() {
+        return Words.time(facts.windowMs());
+    }
+
+    private String describe() {
+        return commands.of("consumer-groups", "--describe --group ?", now.id());
+    }
+
+    private Finding rebalancing() {
+        List<Group.Member> holding =
+                now.members().stream().filter(Group.Member::revoking).toList();
+        boolean sameMembers = before.members().stream()
+                .map(Group.Member::id)
+                .toList()
+                .equals(now.members().stream().map(Group.Member::id).toList());
+        String opening = "Group %s was rebalancing at both ends of %s.".formatted(now.id(), window());
+        String members = commands.of("consumer-groups", "--describe --members --verbose --group ?", now.id());
+        if (!sameMembers) {
+            return Finding.warning(
+                    "members-changing",
+                    "%s Members come and go: it had %d, and now has %s."
+                            .formatted(opening, before.members().size(), Words.some(now.members())),
+                    "Unless a deployment is under way, look for consumers that crash or exceed max.poll.interval.ms.",
+                    members);
+        }
+        return Finding.problem(
+                "rebalance-stuck",
+                "%s It probably waits for a member that does not call poll(), until its max.poll.interval.ms ends, or for one that died, until its session ends. %s"
+                        .formatted(
+                                opening,
+                                holding.isEmpty()
+                                        ? "Its members: " + Words.some(now.members()) + "."
+                                        : "Partitions have not been given up by " + Words.some(holding) + "."),
+                "Find the member that is busy or blocked (a thread dump shows it), and restart it.",
+                members);
+    }
+
+    private Finding outOfRange(List<TopicPartition> partitions) {
+        TopicPartition first = partitions.getFirst();
+        long start = facts.logs().starts().getOrDefault(first, 0L);
+        return Finding.problem(
+                "offset-out-of-range",
+                "Group %s stands outside the log of %s. It committed offset %d of %s, %s. Its consumers jump by auto.offset.reset, or fail if that is none."
+                        .formatted(
+                                now.id(),
+                                Words.partitions(partitions),
+                                offset(first),
+                                first,
+                                offset(first) < start
+                                        ? "which now starts at %d: %s went unread"
+                                                .formatted(start, Words.count(start - offset(first), "record"))
+                                        : "which ends at "
+                                                + facts.after().ends().get(first)),
+                "To go on from the oldest record, stop the consumers and run:",
+                commands.of(
+                        "consumer-groups",
+                        "--reset-offsets --group ? --topic ? --to-earliest --execute",
+                        now.id(),
+                        first.topic() + ":" + first.partition()));
+    }
+
+    private Finding unread(List<TopicPartition> partitions) {
+        String waiting = "a lag of %s on %s".formatted(lag(partitions), Words.partitions(partitions));
+        return now.members().isEmpty()
+                ? Finding.problem(
+                        "group-empty",
+                        "Group %s has no members, and %s that nobody worked on for %s."
+                                .formatted(now.id(), waiting, window()),
+                        "Start its consumers. If they end by themselves, their log tells why; the record they stand at may be the reason:",
+                        show(partitions.getFirst()))
+                : Finding.warning(
+                        "partitions-unassigned",
+                        "Group %s has %s, assigned to none of its members: they probably no longer subscribe to that topic."
+                                .formatted(now.id(), waiting),
+                        "Subscribe to it again, or drop these offsets with --delete-offsets.",
+                        describe());
+    }
+
+    private Finding stalled(List<TopicPartition> partitions, List<TopicPartition> known) {
+        List<TopicPartition> overdue =
+                partitions.stream().filter(this::isOverdue).toList();
+        if (overdue.isEmpty()) {
+            return Finding.warning(
+                    "no-recent-commit",
+                    "Group %s committed nothing on %s for %s, with a lag of %s. That may be harmless: the records are less than a minute old and it may commit rarely, or only a transaction marker is left."
+                            .formatted(now.id(), Words.partitions(partitions), window(), lag(partitions)),
+                    "Watch it for longer than its commit interval:",
+                    commands.explain("--group ? --sample-ms 60000", now.id()));
+        }
+        TopicPartition first = overdue.getFirst();
+        String owners = Words.some(overdue.stream()
+                .flatMap(one -> now.owner(one).stream())
+                .distinct()
+                .toList());
+        String opening =
+                "Group %s committed nothing on %s for %s, with a lag of %s, the oldest from more than a minute ago."
+                        .formatted(now.id(), Words.partitions(overdue), window(), lag(overdue));
+        boolean ownerMoves = known.stream()
+                .anyMatch(one -> read(one) > 0
+                        && now.owner(first).orElseThrow().assigned().contains(one));
+        if (overdue.size() > 1 && !ownerMoves) {
+            return Finding.problem(
+                    "consumer-stalled",
+                    "%s The reader (%s) is still a member, and probably blocked, paused or failing before it commits."
+                            .formatted(opening, owners),
+                    "Read that consumer's log, and take a thread dump of it.",
+                    describe());
+        }
+        return Finding.problem(
+                "poison-message",
+                "%s The reader (%s) is still a member%s. Probably it fails on the record at offset %d of %s, or one soon after it, again and again."
+                        .formatted(
+                                opening,
+                                owners,
+                                ownerMoves ? " and advances on other partitions" : "",
+                                offset(first),
+                                first),
+                "Read that consumer's log, and look at the record:",
+                show(first),
+                "To SKIP it, stop the group's consumers and run:",
+                commands.of(
+                        "consumer-groups",
+                        "--reset-offsets --group ? --topic ? --to-offset ? --execute",
+                        now.id(),
+                        first.topic() + ":" + first.partition(),
+                        offset(first) + 1));
+    }
+
+    private String show(TopicPartition partition) {
+        return commands.of(
+                "console-consumer",
+                "--topic ? --partition ? --offset ? --max-messages 1 --timeout-ms 10000",
+                partition.topic(),
+                partition.partition(),
+                offset(partition));
+    }
+
+    private Finding slow(List<TopicPartition> partitions) {
+        boolean canSpread =
+                now.members().stream().anyMatch(member -> member.assigned().size() > 1);
+        return Finding.warning(
+                "group-slow",
+                "Group %s falls behind on %s: in %s it committed %s, and producers wrote %s. Its lag there is %s."
+                        .formatted(
+                                now.id(),
+                                Words.partitions(partitions),
+                                window(),
+                                records(partitions, this::read),
+                                records(partitions, facts::written),
+                                lag(partitions)),
+                canSpread
+                        ? "Start more consumers, or make each faster."
+                        : "Make the consumers faster, or add partitions: more consumers alone would be idle.",
+                describe());
+    }
+
+    private Finding state(List<TopicPartition> known) {
+        String opening = "Group %s has %s%s"
+                .formatted(
+                        now.id(),
+                        Words.count(now.members().size(), "member"),
+                        now.rebalancing() ? " and has begun to rebalance" : "");
+        if (!now.members().isEmpty()
+                && !now.rebalancing()
+                && now.members().stream().allMatch(member -> member.assigned().isEmpty())) {
+            return Finding.problem(
+                    "nothing-assigned",
+                    opening
+                            + ", but no partition is assigned. Probably the subscription names a topic that does not exist, or that the consumers may not describe.",
+                    "Compare the subscription with the topics:",
+                    commands.of("topics", "--list"));
+        }
+        if (now.committed().isEmpty()) {
+            return Finding.warning(
+                    "never-committed",
+                    opening
+                            + ", but no committed offset, so its progress cannot be seen. It keeps its offsets elsewhere, has had nothing to read, or fails before its first commit.",
+                    "Check the consumers' log, enable.auto.commit and auto.offset.reset.",
+                    describe());
+        }
+        return Finding.ok(
+                "group-state",
+                "%s. On the %s that could be checked it committed %s in %s, and has a lag of %s."
+                        .formatted(
+                                opening,
+                                Words.count(known.size(), "partition"),
+                                records(known, this::read),
+                                window(),
+                                lag(known)));
+    }
+}

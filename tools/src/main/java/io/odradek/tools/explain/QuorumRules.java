@@ -1,0 +1,58 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.Facts;
+import io.odradek.tools.explain.facts.Quorum;
+import java.util.List;
+
+/** Whether the controllers have a majority, and how much of one. Pure. */
+record QuorumRules(Facts facts, Commands commands) {
+    private static final long BEHIND_MS_MIN = 1_800;
+
+    List<Finding> findings() {
+        return switch (facts.quorum()) {
+            case Quorum.Unknown _ -> List.of();
+            case Quorum.Silent _ -> List.of(lost());
+            case Quorum.Led led -> away(led).isEmpty() ? List.of() : List.of(weakened(led));
+        };
+    }
+
+    /** The voters that cannot be counted on. */
+    List<Integer> away(Quorum.Led quorum) {
+        long limitMs =
+                Math.max(BEHIND_MS_MIN, facts.brokerSettings().number("controller.quorum.election.timeout.ms", 0));
+        return quorum.voters().stream()
+                .filter(voter -> voter.id() != quorum.leader() && voter.behindMs() > limitMs)
+                .map(Quorum.Voter::id)
+                .toList();
+    }
+
+    private Finding lost() {
+        String voters = facts.brokerSettings().text("controller.quorum.voters");
+        String named = voters.isEmpty() ? facts.brokerSettings().text("controller.quorum.bootstrap.servers") : voters;
+        return Finding.problem(
+                "quorum-lost",
+                "Brokers answer, but no active controller does: the quorum has probably lost its majority. Until it is back no leader is elected, no ISR changes and no topic is created, and the leaders and ISRs that brokers report may be out of date."
+                        + (named.isEmpty() ? "" : " The configuration names these controllers: " + named + "."),
+                "Start the controllers that are down, with the disks they had; do not format them. Then:",
+                commands.of("metadata-quorum", "describe --status"));
+    }
+
+    private Finding weakened(Quorum.Led quorum) {
+        List<Integer> away = away(quorum);
+        int left = quorum.voters().size() - away.size();
+        return Finding.warning(
+                "quorum-short",
+                "The quorum is short of %s, down or behind the active controller %d. %d of %d voters are left and %d are needed: %s."
+                        .formatted(
+                                Words.ids("controller", away),
+                                quorum.leader(),
+                                left,
+                                quorum.voters().size(),
+                                quorum.majority(),
+                                left > quorum.majority()
+                                        ? (left - quorum.majority()) + " more may fail"
+                                        : "one more failure stops all elections and metadata changes"),
+                "Bring back %s before you stop any other. Then:".formatted(Words.ids("controller", away)),
+                commands.of("metadata-quorum", "describe --replication"));
+    }
+}

@@ -1,0 +1,102 @@
+package io.odradek.tools.explain.gather;
+
+import io.odradek.tools.explain.facts.Group;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
+
+/** Asks about consumer groups. */
+record GroupSource(Admin admin, Asking asking) {
+    private static final int GROUPS_MAX = 1_000;
+    private static final String WHAT = "consumer groups (Describe on them)";
+    private static final Set<GroupState> REBALANCING = Set.of(
+            GroupState.PREPARING_REBALANCE,
+            GroupState.COMPLETING_REBALANCE,
+            GroupState.ASSIGNING,
+            GroupState.RECONCILING);
+
+    List<String> names(boolean withEmpty) {
+        List<String> names = asking
+                .one(
+                        WHAT,
+                        ms -> admin.listGroups(
+                                        ListGroupsOptions.forConsumerGroups().timeoutMs(ms))
+                                .all())
+                .orElse(List.of())
+                .stream()
+                .filter(group -> withEmpty || !group.groupState().equals(Optional.of(GroupState.EMPTY)))
+                .map(GroupListing::groupId)
+                .sorted()
+                .toList();
+        if (names.size() > GROUPS_MAX) {
+            asking.missed(
+                    "groups from " + names.get(GROUPS_MAX) + " on", "one question covers " + GROUPS_MAX + " groups");
+        }
+        return names.stream().limit(GROUPS_MAX).toList();
+    }
+
+    Map<String, Group> describe(Collection<String> names) {
+        Map<String, ConsumerGroupDescription> described = asking.each(
+                WHAT,
+                names,
+                (keys, ms) -> admin.describeConsumerGroups(keys, new DescribeConsumerGroupsOptions().timeoutMs(ms))
+                        .describedGroups()::get);
+        described.values().removeIf(group -> group.groupState() == GroupState.DEAD);
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = asking.each(
+                WHAT,
+                described.keySet(),
+                (keys, ms) -> admin.listConsumerGroupOffsets(
+                        keys.stream().collect(Collectors.toMap(key -> key, _ -> new ListConsumerGroupOffsetsSpec())),
+                        new ListConsumerGroupOffsetsOptions().timeoutMs(ms))::partitionsToOffsetAndMetadata);
+        Map<String, Group> groups = new HashMap<>();
+        offsets.forEach(
+                (name, committed) -> groups.put(name, group(Objects.requireNonNull(described.get(name)), committed)));
+        return groups;
+    }
+
+    private static Group group(ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        offsets.forEach((partition, offset) -> {
+            if (offset != null) {
+                committed.put(partition, offset.offset());
+            }
+        });
+        return new Group(
+                group.groupId(),
+                REBALANCING.contains(group.groupState()),
+                group.members().stream()
+                        .map(GroupSource::member)
+                        .sorted(Comparator.comparing(Group.Member::id))
+                        .toList(),
+                committed);
+    }
+
+    private static Group.Member member(MemberDescription member) {
+        Set<TopicPartition> assigned = member.assignment().topicPartitions();
+        return new Group.Member(
+                member.consumerId(),
+                member.clientId(),
+                member.host().replaceFirst("^/", ""),
+                assigned,
+                member.targetAssignment()
+                        .filter(target -> !target.topicPartitions().containsAll(assigned))
+                        .isPresent());
+    }
+}

@@ -1,0 +1,89 @@
+package io.odradek.tools.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.tools.explain.facts.Facts;
+import io.odradek.tools.explain.facts.Group;
+import io.odradek.tools.explain.facts.Logs;
+import io.odradek.tools.explain.facts.Reach;
+import io.odradek.tools.explain.facts.Sample;
+import io.odradek.tools.explain.facts.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+final class GroupRulesTest {
+    private final Sketch sketch = new Sketch();
+    private final TopicPartition partition = sketch.partition("t", 1, List.of(1), 1);
+
+    private Sample sample(long committed, long stable, long end) {
+        var member = new Group.Member("m", "worker", "host", Set.of(partition), false);
+        return new Sample(
+                0,
+                Map.of(),
+                Map.of(partition, end),
+                Map.of(partition, stable),
+                Map.of("g", new Group("g", false, List.of(member), Map.of(partition, committed))),
+                Map.of());
+    }
+
+    /** What is said of the cluster, and of the group. */
+    private List<String> alarms(Sample before, Sample after, long firstRecent, Transaction... open) {
+        sketch.before = before;
+        sketch.after = after;
+        sketch.logs = new Logs(Map.of(partition, 5L), Map.of(partition, firstRecent), List.of(open));
+        return List.of(
+                Sketch.alarms(sketch.answers().cluster()),
+                Sketch.alarms(sketch.answers().group("g")));
+    }
+
+    @Test
+    void aStandstillIsAProblemOnlyBeforeOldRecords() {
+        Sample still = sample(10, 50, 50);
+        assertEquals(List.of("poison-message!", "poison-message!"), alarms(still, still, 50));
+        assertEquals(List.of("", "no-recent-commit"), alarms(still, still, 10));
+    }
+
+    @Test
+    void aLastTransactionMarkerIsNoPoison() {
+        assertEquals(List.of("", "no-recent-commit"), alarms(sample(49, 50, 50), sample(49, 50, 50), 50));
+    }
+
+    @Test
+    void aTransactionIsBlamedInsteadOfTheConsumer() {
+        Sample held = sample(10, 10, 50);
+        assertEquals(
+                List.of("", "transaction-open"),
+                alarms(held, held, 50, new Transaction(partition, 1, 10, "id", 9_000, 60_000)));
+        assertEquals(
+                List.of("transaction-hanging!", "transaction-hanging!"),
+                alarms(held, held, 50, new Transaction(partition, 1, 10, null, 0, 0)));
+    }
+
+    @Test
+    void aGroupThatCatchesUpIsNotSlow() {
+        assertEquals(List.of("", ""), alarms(sample(10, 50, 50), sample(30, 60, 60), 50));
+        assertEquals(List.of("group-slow", "group-slow"), alarms(sample(10, 50, 50), sample(12, 60, 60), 50));
+    }
+
+    @Test
+    void anOffsetMayLieOnEitherSideOfTheLog() {
+        assertEquals(
+                "offset-out-of-range!",
+                alarms(sample(4, 50, 50), sample(4, 50, 50), 50).getLast());
+        assertEquals(
+                "offset-out-of-range!",
+                alarms(sample(51, 50, 50), sample(51, 50, 50), 50).getLast());
+    }
+
+    @Test
+    void aGroupWithoutACoordinatorIsNotCalledUnknown() {
+        sketch.broker(3, true, Reach.REFUSED, Map.of());
+        sketch.partition(Facts.OFFSETS_TOPIC, 1, List.of(3));
+        assertEquals(
+                "no-coordinator! broker-down! no-leader!",
+                Sketch.alarms(sketch.answers().group("g")));
+    }
+}

@@ -1,0 +1,71 @@
+package io.odradek.tools.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.tools.cli.Ran;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class OutputTest {
+
+    @Test
+    void namesStayOneWordOfACommand() {
+        assertEquals(
+                "'my bin/kafka-explain.sh' --bootstrap-server '[::1]:9' --command-config c.properties --group 'it'\\''s $HOME'",
+                new Commands("my bin", "[::1]:9", "c.properties").explain("--group ?", "it's $HOME"));
+        assertEquals(
+                "bin/kafka-explain.sh --bootstrap-server b1:9092 --topic=-x",
+                Sketch.COMMANDS.explain("--topic ?", "-x"));
+        assertEquals("'a'$'\\x0a''b'", Commands.quote("a\nb"));
+    }
+
+    @Test
+    void controlCharactersReachJsonButNoTerminal() {
+        Explanation explanation = Explanation.of("Why?", List.of(Finding.warning("c", "a\nb", "step")));
+        assertEquals(
+                List.of("Why?", "", "WARNING c", "  a?b", "  Next:", "    step"), ExplanationText.lines(explanation));
+        assertEquals(
+                "{\"question\":\"Why?\",\"severity\":\"warning\",\"findings\":[{\"severity\":\"warning\",\"cause\":\"c\",\"text\":\"a\\nb\",\"next\":[\"step\"]}]}",
+                explanation.json());
+    }
+
+    @Test
+    void theWorstComesFirstAndRepetitionsAreCounted() {
+        List<Finding> all = new ArrayList<>(Collections.nCopies(100, Finding.warning("often", "w")));
+        all.add(Finding.problem("once", "p"));
+        assertEquals(
+                List.of("p", "w", "w", "w", "97 more findings have this cause."),
+                Explanation.of("?", all).findings().stream().map(Finding::text).toList());
+    }
+
+    @Test
+    void wrongArgumentsAreRefusedBeforeAnybodyIsAsked() {
+        Map.of(
+                        "--topic t --group g",
+                        "Ask one question",
+                        "--partition 1",
+                        "--partition goes with",
+                        "--stop 1,x",
+                        "--stop takes node ids",
+                        "--set a=b",
+                        "--set needs",
+                        "--topic t --set a",
+                        "--set takes",
+                        "--broker 1",
+                        "--broker and",
+                        "--sample-ms 5",
+                        "--timeout-ms and",
+                        "--bootstrap-server portless",
+                        "--bootstrap-server takes",
+                        "--json",
+                        "Missing required")
+                .forEach((line, complaint) -> {
+                    Ran ran = Ran.run(new ExplainCommand(), line.split(" "));
+                    assertTrue(ran.status() == 1 && ran.complaint().startsWith(complaint), ran::toString);
+                });
+    }
+}
