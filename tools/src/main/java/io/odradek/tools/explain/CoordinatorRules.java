@@ -27,13 +27,14 @@ record CoordinatorRules(Facts facts, Commands commands) {
                     commands.explain("--group ?", group)));
         }
         long needed = facts.brokerSettings().number("offsets.topic.replication.factor", 0);
-        long running =
-                facts.brokers().stream().filter(broker -> !broker.fenced()).count();
-        if (home.isEmpty() && facts.gaps().isEmpty() && running < needed) {
+        int registered = facts.brokers().size();
+// A node that is a cluster of its own needs one replica, unless the key is set.
+boolean applies = registered > 1 || facts.brokerSettings().own().contains("offsets.topic.replication.factor");
+        if (home.isEmpty() && facts.gaps().isEmpty() && applies && registered < needed) {
             return List.of(Finding.problem(
                     "no-offsets-topic",
-                    "There is no group %s, for %s does not exist. If consumers are trying to join, it probably cannot be created: offsets.topic.replication.factor is %d, with %s running."
-                            .formatted(group, Facts.OFFSETS_TOPIC, needed, Words.count(running, "broker")),
+                    "There is no group %s, for %s does not exist. If consumers are trying to join, it probably cannot be created: offsets.topic.replication.factor is %d, with %s registered."
+                            .formatted(group, Facts.OFFSETS_TOPIC, needed, Words.count(registered, "broker")),
                     "Start more brokers, or lower offsets.topic.replication.factor in server.properties and restart."));
         }
         return new GapRules(facts, commands)

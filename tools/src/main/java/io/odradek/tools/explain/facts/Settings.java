@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The configuration of a topic or a broker.
  *
- * @param own the keys that a topic sets itself, where no broker's default counts
+ * @param own the keys that a topic sets itself, where no broker's default counts; of a broker, those in its file
  */
 public record Settings(Map<String, String> values, Set<String> own) {
     public static final Settings UNKNOWN = new Settings(Map.of(), Set.of());

@@ -98,7 +98,7 @@ record NodeSource(Admin admin, Asking asking) {
                             address(node),
                             node.isFenced(),
                             reach,
-                            config == null ? Settings.UNKNOWN : TopicSource.settings(config, _ -> true)));
+                            config == null ? Settings.UNKNOWN : TopicSource.settings(config, ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, _ -> true)));
         }
         return brokers;
     }

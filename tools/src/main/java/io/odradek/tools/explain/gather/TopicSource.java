@@ -82,16 +82,10 @@ record TopicSource(Admin admin, Asking asking) {
                             .toList(),
                     (keys, ms) -> admin.describeConfigs(keys, new DescribeConfigsOptions().timeoutMs(ms))
                             .values()::get);
-            described
-                    .values()
-                    .forEach((topic, config) -> settings.put(
-                            topic.name(),
-                            shared.computeIfAbsent(
-                                    settings(
-                                            config,
-                                            key -> Change.TOPIC_KEYS.containsValue(key)
-                                                    || key.endsWith(".throttled.replicas")),
-                                    same -> same)));
+            described.values().forEach((topic, config) -> {
+Settings found = settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicSource::matters);
+settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
+});
             if (isLate("the configuration of topics (DescribeConfigs on them)", described)) {
                 break;
             }
@@ -99,13 +93,17 @@ record TopicSource(Admin admin, Asking asking) {
         return settings;
     }
 
-    static Settings settings(Config config, Predicate<String> wanted) {
+    private static boolean matters(String key) {
+return Change.TOPIC_KEYS.containsValue(key) || key.endsWith(".throttled.replicas");
+}
+
+static Settings settings(Config config, ConfigEntry.ConfigSource ownSource, Predicate<String> wanted) {
         Map<String, String> values = new HashMap<>();
         Set<String> own = new HashSet<>();
         for (ConfigEntry entry : config.entries()) {
             if (entry.value() != null && wanted.test(entry.name())) {
                 values.put(entry.name(), entry.value());
-                if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+                if (entry.source() == ownSource) {
                     own.add(entry.name());
                 }
             }

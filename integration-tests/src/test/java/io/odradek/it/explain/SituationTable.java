@@ -1,0 +1,72 @@
+package io.odradek.it.explain;
+
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.tools.explain.Finding;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The page of situations, answers and verdicts. */
+final class SituationTable {
+
+    private SituationTable() {}
+
+    static String of(List<Judge.Verdict> verdicts, ProcessCluster cluster) {
+        double[] seconds = verdicts.stream()
+                .mapToDouble(one -> one.answer().tookMs() / 1000.0)
+                .sorted()
+                .toArray();
+        String rows = verdicts.stream()
+                .map(SituationTable::row)
+                .collect(Collectors.joining())
+                .replace(cluster.distribution().home() + "/bin/", "")
+                .replace(String.valueOf(cluster.node(1).config().dir().getParent()), "…")
+                .replaceAll("--bootstrap-server [\\d.:]+", "…");
+        return String.format(
+                        Locale.ROOT,
+                        """
+            # Situations put to kafka-explain.sh
+
+            `integration-tests/explain-situations` writes this page. It makes each situation on three nodes that run as processes, with Apache's Java
+            clients, and runs [`kafka-explain.sh`](explain.md) once, with its default timing. Disk faults are injected below the broker's storage code, and
+            backlogs are written with timestamps ten minutes in the past. Rows marked *Control* have nothing broken; rows marked *Plan* ask about an action.
+
+            An answer is right if it has the expected cause, detail, next step and exit status, and no warning or problem beyond those expected. The
+            expectations are model-labelled, and the rules were developed against these situations: this is a regression test, not a blind trial.
+
+            **%d of %d answers are right.** The median answer took %.1f s and the slowest %.1f s, including the JVM's start, on %d cores shared with the
+            cluster. `…` stands for `--bootstrap-server` and its value, or for a folder.
+
+            | situation | question | answer | next step | other findings | verdict |
+            |---|---|---|---|---|---|
+            """,
+                        verdicts.stream().filter(Judge.Verdict::isRight).count(),
+                        verdicts.size(),
+                        seconds[seconds.length / 2],
+                        seconds[seconds.length - 1],
+                        Runtime.getRuntime().availableProcessors())
+                + rows;
+    }
+
+    private static String row(Judge.Verdict verdict) {
+        Optional<Finding> shown = verdict.expected()
+                .in(verdict.answer())
+                .or(() -> verdict.answer().findings().stream().findFirst());
+        return Stream.of(
+                        verdict.situation(),
+                        verdict.question().isEmpty() ? "the cluster" : "`" + String.join(" ", verdict.question()) + "`",
+                        shown.map(one -> "`" + one.cause() + "`: " + one.text()).orElse("No finding."),
+                        shown.stream()
+                                .flatMap(one -> one.next().stream())
+                                .map(step -> step.contains("/bin/kafka-") ? "`" + step + "`" : step)
+                                .collect(Collectors.joining(" ")),
+                        verdict.answer().alarms().stream()
+                                .filter(cause ->
+                                        !cause.equals(shown.orElseThrow().cause()))
+                                .collect(Collectors.joining(", ")),
+                        verdict.isRight() ? "right" : "**wrong**")
+                .collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
+}
