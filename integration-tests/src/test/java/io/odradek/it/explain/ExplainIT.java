@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * One cluster, broken and mended scene by scene. The quick scenes run by default; all with {@code -Dexplain.table=FILE},
- * which gets the verdicts; {@code -Dexplain.scenes=a,b} chooses some.
+ * which gets the verdicts; {@code -Dexplain.scenes=a,b} chooses some, and is the only way to {@code large}.
  */
 final class ExplainIT {
     private static final String QUICK = "healthy,changes,poison,hidden,down";
@@ -54,14 +54,16 @@ final class ExplainIT {
         scenes.put("quotas", producers::quotas);
         scenes.put("hot", producers::hotThenTooLarge);
         scenes.put("changes", producers::changes);
-        scenes.put("large", nodes::large);
+        if (System.getProperty("explain.scenes") != null) {
+            scenes.put("large", nodes::large);
+        }
         return scenes;
     }
 
     @Test
     void namesTheCauseAndTheNextStepOfEverySituation() throws Exception {
         String table = System.getProperty("explain.table");
-        try (Stage stage = new Stage()) {
+        try (Stage stage = new Stage(table == null)) {
             Judge judge = new Judge(stage.cluster(), table != null);
             Map<String, Actors.Step> scenes = scenes(stage, judge);
             List<String> failed = new ArrayList<>();
@@ -80,9 +82,9 @@ final class ExplainIT {
                     failed.add("scene " + name + " broke off: " + e);
                     System.out.println(failed.getLast());
                 }
-            }
-            if (table != null) {
-                Files.writeString(Path.of(table), SituationTable.of(judge.verdicts(), stage.cluster()));
+                if (table != null && !judge.verdicts().isEmpty()) {
+                    Files.writeString(Path.of(table), SituationTable.of(judge.verdicts(), stage.cluster()));
+                }
             }
             judge.verdicts().stream().filter(one -> !one.isRight()).forEach(one -> failed.add(one.situation()));
             assertEquals(List.of(), failed);

@@ -126,8 +126,12 @@ record GroupScenes(Stage stage, Actors actors, Judge judge) {
         stage.cluster().node(3).stop(Stage.SOON);
         stage.awaitIsr("events", 1);
         stage.admin().unregisterBroker(3).all().get();
-judge.ask("A broker with replicas was unregistered", Expected.problem("broker-unlisted", "broker 3", "move its replicas"), "--topic", "events");
-actors.member("first", "events", Map.of(), (_, _) -> {});
+        judge.ask(
+                "A broker with replicas was unregistered",
+                Expected.problem("broker-unlisted", "broker 3", "move its replicas"),
+                "--topic",
+                "events");
+        actors.member("first", "events", Map.of(), (_, _) -> {});
         judge.ask(
                 "Too few brokers to create the offsets topic",
                 Expected.problem("no-offsets-topic", "is 3, with 2 brokers", "Start more brokers"),

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks, and keeps the verdicts. For the table it runs the script, once, with its defaults. Otherwise it calls the command
- * in this process until the answer is right, for a busy machine adds true findings of its own.
+ * Calls the command in this process, and keeps the verdicts. For the table it asks once, with the default timing.
+ * Otherwise it asks until the answer is right, for a busy machine adds true findings of its own.
  */
 final class Judge {
     private final ProcessCluster cluster;
@@ -75,24 +75,15 @@ final class Judge {
     private Answer call(String bootstrap, String... question) {
         List<String> args = new ArrayList<>(List.of("--bootstrap-server", bootstrap, "--json"));
         args.addAll(List.of(question));
+        args.addAll(List.of(
+                "--scripts-in", cluster.distribution().home().resolve("bin").toString()));
+        if (!forTable) {
+            args.addAll(List.of("--sample-ms", "500"));
+        }
         long began = System.nanoTime();
         StringWriter printed = new StringWriter();
-        int status;
-        if (forTable) {
-            Command.Result result = Command.script(
-                            cluster.distribution(), "kafka-explain.sh", args.toArray(String[]::new))
-                    .run();
-            status = result.status();
-            printed.write(result.all());
-        } else {
-            args.addAll(List.of(
-                    "--sample-ms",
-                    "500",
-                    "--scripts-in",
-                    cluster.distribution().home().resolve("bin").toString()));
-            PrintWriter out = new PrintWriter(printed, true);
-            status = Launcher.run(new ExplainCommand(), out, out, args.toArray(String[]::new));
-        }
+        PrintWriter out = new PrintWriter(printed, true);
+        int status = Launcher.run(new ExplainCommand(), out, out, args.toArray(String[]::new));
         return Answer.of(status, printed.toString(), (System.nanoTime() - began) / 1_000_000);
     }
 }

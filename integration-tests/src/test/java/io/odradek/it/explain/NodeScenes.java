@@ -68,6 +68,8 @@ record NodeScenes(Stage stage, Actors actors, Judge judge) {
                 Expected.problem("under-min-isr", "asks for 2", "min.insync.replicas=1", "broker-down"),
                 "--topic",
                 "pair");
+        Await.until(
+                "the printed command answers", Stage.SOON, () -> judge.follow().contains("WARNING less-durable"));
         judge.ask(
                 "Plan: stop a node while another is down",
                 Expected.problem("would-lose-quorum", "1 of 3 voters", "bring node 3 back", "would-block-writes"),
@@ -111,6 +113,10 @@ record NodeScenes(Stage stage, Actors actors, Judge judge) {
         judge.ask(
                 "The active controller's node has just frozen (SIGSTOP)",
                 Expected.problem("broker-unresponsive", "Broker " + node.id(), "restart it", "quorum-short"));
+        Await.until(
+                "the same for the console, whose client was connected to it",
+                Stage.SOON,
+                () -> new Explainer(stage.admin()).cluster().json().contains("broker-unresponsive"));
     }
 
     void staleSurvivor() throws Exception {

@@ -2,6 +2,7 @@ package io.odradek.it.explain;
 
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.tools.explain.Finding;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,14 +31,14 @@ final class SituationTable {
             # Situations put to kafka-explain.sh
 
             `integration-tests/explain-situations` writes this page. It makes each situation on three nodes that run as processes, with Apache's Java
-            clients, and runs [`kafka-explain.sh`](explain.md) once, with its default timing. Disk faults are injected below the broker's storage code, and
+            clients, and calls [`kafka-explain.sh`](explain.md) once, with its default timing. Disk faults are injected below the broker's storage code, and
             backlogs are written with timestamps ten minutes in the past. Rows marked *Control* have nothing broken; rows marked *Plan* ask about an action.
 
             An answer is right if it has the expected cause, detail, next step and exit status, and no warning or problem beyond those expected. The
             expectations are model-labelled, and the rules were developed against these situations: this is a regression test, not a blind trial.
 
-            **%d of %d answers are right.** The median answer took %.1f s and the slowest %.1f s, including the JVM's start, on %d cores shared with the
-            cluster. `…` stands for `--bootstrap-server` and its value, or for a folder.
+            **%d of %d answers are right.** The median answer took %.1f s and the slowest %.1f s, in a running JVM, on %d cores at a load average
+            of %.0f. `…` stands for `--bootstrap-server` and its value, or for a folder.
 
             | situation | question | answer | next step | other findings | verdict |
             |---|---|---|---|---|---|
@@ -46,7 +47,8 @@ final class SituationTable {
                         verdicts.size(),
                         seconds[seconds.length / 2],
                         seconds[seconds.length - 1],
-                        Runtime.getRuntime().availableProcessors())
+                        Runtime.getRuntime().availableProcessors(),
+                        ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage())
                 + rows;
     }
 

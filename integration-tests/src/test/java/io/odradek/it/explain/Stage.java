@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 
 /** Three nodes, and the means to break and mend them. Confined to the test's thread. */
@@ -44,7 +46,10 @@ final class Stage implements AutoCloseable {
     private final Deque<AutoCloseable> undo = new ArrayDeque<>();
     private final List<String> topics = new ArrayList<>();
 
-    Stage() throws IOException {
+    /**
+     * @param leadersReturn whether preferred replicas take over by themselves
+     */
+    Stage(boolean leadersReturn) throws IOException {
         cluster = ProcessCluster.laidOut(
                 ClusterSpec.combined("explain", 3)
                         .with("log.dirs", "{dir}/data,{dir}/more")
@@ -56,7 +61,7 @@ final class Stage implements AutoCloseable {
                         .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                         .with("allow.everyone.if.no.acl.found", "true")
                         .with("auto.create.topics.enable", "false")
-                        .with("auto.leader.rebalance.enable", "false")
+                        .with("auto.leader.rebalance.enable", Boolean.toString(leadersReturn))
                         .with("offsets.topic.num.partitions", "3")
                         .with("transaction.state.log.num.partitions", "3")
                         .with("group.initial.rebalance.delay.ms", "0")
@@ -137,10 +142,17 @@ final class Stage implements AutoCloseable {
         var assignment = IntStream.range(0, partitions)
                 .boxed()
                 .collect(Collectors.toMap(index -> index, _ -> List.of(replicas)));
-        admin().createTopics(
-                        List.of(new NewTopic(name, assignment).configs(Map.of("min.insync.replicas", "" + minIsr))))
-                .all()
-                .get();
+        try {
+            admin().createTopics(
+                            List.of(new NewTopic(name, assignment).configs(Map.of("min.insync.replicas", "" + minIsr))))
+                    .all()
+                    .get();
+        } catch (ExecutionException e) {
+            // The client asks again after five seconds, when its first try may have succeeded.
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw e;
+            }
+        }
         topics.add(name);
         awaitIsr(name, replicas.length);
     }

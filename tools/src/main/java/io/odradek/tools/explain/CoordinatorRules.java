@@ -28,8 +28,8 @@ record CoordinatorRules(Facts facts, Commands commands) {
         }
         long needed = facts.brokerSettings().number("offsets.topic.replication.factor", 0);
         int registered = facts.brokers().size();
-// A node that is a cluster of its own needs one replica, unless the key is set.
-boolean applies = registered > 1 || facts.brokerSettings().own().contains("offsets.topic.replication.factor");
+        // A node that is a cluster of its own needs one replica, unless the key is set.
+        boolean applies = registered > 1 || facts.brokerSettings().own().contains("offsets.topic.replication.factor");
         if (home.isEmpty() && facts.gaps().isEmpty() && applies && registered < needed) {
             return List.of(Finding.problem(
                     "no-offsets-topic",

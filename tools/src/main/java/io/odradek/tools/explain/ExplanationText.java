@@ -12,7 +12,7 @@ final class ExplanationText {
 
     static List<String> lines(Explanation explanation) {
         List<String> lines = new ArrayList<>(List.of(printable(explanation.question())));
-        if (explanation.findings().isEmpty()) {
+        if (explanation.severity() == Severity.OK) {
             lines.addAll(List.of("", "Nothing wrong was found."));
         }
         for (Finding finding : explanation.findings()) {

@@ -124,7 +124,7 @@ record FollowerRules(Facts facts, Commands commands) {
             case ALL_BEHIND ->
                 Finding.warning(
                         "all-followers-slow",
-                        "Every follower of %s runs but is out of sync, so only the leader, broker %d, has the newest records.%s Probably they cannot reach the leader, or producers write faster than their disks or the network can copy."
+                        "Every follower of %s runs but is out of sync, so only the leader, broker %d, is sure to keep the newest records.%s Probably the followers' disks or their network path to the leader cannot keep up."
                                 .formatted(partitions, cause.broker, progress(replicas)),
                         "Check the disks of %s, and the address at which they reach broker %d:"
                                 .formatted(
@@ -141,7 +141,7 @@ record FollowerRules(Facts facts, Commands commands) {
                         "follower-slow",
                         behind + "." + progress(replicas)
                                 + " Unless it has just started, its disk or network is probably slow.",
-                        "If the gap does not close, check disk, network and server.log of broker %d. Watch it:"
+                        "If it stays so, check disk, network and server.log of broker %d. Watch it:"
                                 .formatted(cause.broker),
                         commands.explain(
                                 "--topic ? --sample-ms 10000",
@@ -187,7 +187,7 @@ record FollowerRules(Facts facts, Commands commands) {
         long gap = gap(facts.after(), replicas);
         long gained = gap(facts.before(), replicas) - gap;
         if (gap == 0) {
-            return " The logs are as long as the leader's by now.";
+            return " The records have arrived, but are not confirmed as flushed.";
         }
         String window = Words.time(facts.windowMs());
         return gained > 0

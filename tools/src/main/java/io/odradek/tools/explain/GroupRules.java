@@ -119,7 +119,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 .map(Group.Member::id)
                 .toList()
                 .equals(now.members().stream().map(Group.Member::id).toList());
-        String opening = "Group %s was rebalancing at both ends of %s.".formatted(now.id(), window());
+        String opening = "Group %s was rebalancing in both samples, %s apart.".formatted(now.id(), window());
         String members = commands.of("consumer-groups", "--describe --members --verbose --group ?", now.id());
         if (!sameMembers) {
             return Finding.warning(

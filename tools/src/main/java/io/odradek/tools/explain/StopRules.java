@@ -73,7 +73,8 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
         if (left == 0) {
             return partition.replicas().size() == 1 ? Fate.ONLY_REPLICA : Fate.OFFLINE;
         }
-        return facts.minIsr(partition) == partition.replicas().size() ? Fate.ALL_NEEDED : Fate.READ_ONLY;
+        boolean needsAll = facts.minIsr(partition) == partition.replicas().size();
+        return needsAll && partition.outOfSync().isEmpty() ? Fate.ALL_NEEDED : Fate.READ_ONLY;
     }
 
     private Optional<Finding> finding(Fate fate, List<Partition> partitions) {

@@ -40,6 +40,12 @@ final class StopRulesTest {
     }
 
     @Test
+    void aPartitionThatNeedsAllAndLacksOneMustNotLoseAnother() {
+        sketch.partition("strict", 3, List.of(1, 2, 3), 1, 2);
+        assertEquals("would-block-writes!", stop(1));
+    }
+
+    @Test
     void aVoterThatIsBehindIsNotCountedOn() {
         sketch.quorum = Sketch.voters(0, 0, 5_000);
         assertEquals("would-lose-quorum!", stop(2));

@@ -15,6 +15,7 @@ import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.NetworkClientUtils;
+import org.apache.kafka.clients.NodeApiVersions;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -43,14 +44,14 @@ public record Bootstrap(
     private record Reply(List<Node> told, @Nullable String refusal) {}
 
     /** Asks all addresses at once. */
-public static Bootstrap ask(List<Address> addresses, AdminClientConfig config, Duration patience) {
-// On a busy machine, loading the protocol's classes takes seconds, which must not count as a broker's silence.
-var _ = NodeApiVersions.create();
-Bootstrap first = askOnce(addresses, config, patience);
-return first.answering.isEmpty() && first.refusal == null ? askOnce(addresses, config, patience) : first;
-}
+    public static Bootstrap ask(List<Address> addresses, AdminClientConfig config, Duration patience) {
+        // On a busy machine, loading the protocol's classes takes seconds, which must not count as a broker's silence.
+        var _ = NodeApiVersions.create();
+        Bootstrap first = askOnce(addresses, config, patience);
+        return first.answering.isEmpty() && first.refusal == null ? askOnce(addresses, config, patience) : first;
+    }
 
-private static Bootstrap askOnce(List<Address> addresses, AdminClientConfig config, Duration patience) {
+    private static Bootstrap askOnce(List<Address> addresses, AdminClientConfig config, Duration patience) {
         Map<Address, Reach> failed = Probes.of(addresses, patience);
         Map<Address, Reply> replies;
         try (Metrics metrics = new Metrics()) {

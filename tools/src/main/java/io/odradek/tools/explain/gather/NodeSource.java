@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
@@ -34,11 +35,13 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 /** Asks about brokers and controllers. */
 record NodeSource(Admin admin, Asking asking) {
+    private static final long FENCING_MS = 2_000;
 
     /**
      * @param told brokers that are known already; they stand where the admin client reaches nobody
      */
     List<Broker> brokers(List<Node> told) {
+        long beganMs = Waiting.nowMs();
         // Asking each broker by name first leaves the client with connections that work, which it then prefers.
         Map<Integer, Broker> visited = visit(told);
         boolean isHopeless = !told.isEmpty() && visited.values().stream().noneMatch(Broker::answers);
@@ -46,7 +49,10 @@ record NodeSource(Admin admin, Asking asking) {
             visited.putAll(visit(registered()));
         }
         if (!isHopeless && !visited.isEmpty()) {
-            // A broker that kept us waiting may have been fenced meanwhile.
+            // A broker that has just died looks like a wrong address until it is fenced.
+            if (visited.values().stream().anyMatch(broker -> !broker.fenced() && !broker.answers())) {
+                Waiting.sleepUntil(beganMs + FENCING_MS);
+            }
             visited.putAll(visit(registered().stream()
                     .filter(node -> {
                         Broker known = visited.get(node.id());
@@ -98,7 +104,10 @@ record NodeSource(Admin admin, Asking asking) {
                             address(node),
                             node.isFenced(),
                             reach,
-                            config == null ? Settings.UNKNOWN : TopicSource.settings(config, ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, _ -> true)));
+                            config == null
+                                    ? Settings.UNKNOWN
+                                    : TopicSource.settings(
+                                            config, ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, _ -> true)));
         }
         return brokers;
     }

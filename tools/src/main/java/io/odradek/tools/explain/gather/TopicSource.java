@@ -83,9 +83,9 @@ record TopicSource(Admin admin, Asking asking) {
                     (keys, ms) -> admin.describeConfigs(keys, new DescribeConfigsOptions().timeoutMs(ms))
                             .values()::get);
             described.values().forEach((topic, config) -> {
-Settings found = settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicSource::matters);
-settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
-});
+                Settings found = settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicSource::matters);
+                settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
+            });
             if (isLate("the configuration of topics (DescribeConfigs on them)", described)) {
                 break;
             }
@@ -94,10 +94,10 @@ settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
     }
 
     private static boolean matters(String key) {
-return Change.TOPIC_KEYS.containsValue(key) || key.endsWith(".throttled.replicas");
-}
+        return Change.TOPIC_KEYS.containsValue(key) || key.endsWith(".throttled.replicas");
+    }
 
-static Settings settings(Config config, ConfigEntry.ConfigSource ownSource, Predicate<String> wanted) {
+    static Settings settings(Config config, ConfigEntry.ConfigSource ownSource, Predicate<String> wanted) {
         Map<String, String> values = new HashMap<>();
         Set<String> own = new HashSet<>();
         for (ConfigEntry entry : config.entries()) {
