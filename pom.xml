@@ -64,11 +64,18 @@
     <kafka.version>4.4.0</kafka.version>
     <kafka.legacy.version>3.9.1</kafka.legacy.version>
 
+    <!-- the console, in the browser -->
+    <preact.version>10.28.0</preact.version>
+    <htm.version>3.1.1</htm.version>
+    <bootstrap.version>5.3.8</bootstrap.version>
+    <uplot.version>1.6.30</uplot.version>
+
     <!-- tests and gates -->
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <playwright.version>1.64.0</playwright.version>
     <errorprone.version>2.53.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -112,11 +119,16 @@
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
+      <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><version>${htm.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>bootstrap</artifactId><version>${bootstrap.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><version>${testcontainers.version}</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version></dependency>
+      <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -46,6 +46,8 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
     <!-- Starts and breaks containers from a test: saves us a Docker client. -->
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><scope>test</scope></dependency>
+    <!-- Drives the system's Chromium through the console: saves us a DevTools client. -->
+    <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -14,6 +14,11 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- The client's warnings on stderr. Saves each command the 200 ms and more that log4j takes to start. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
+    <!-- Files for the console's pages, in libs/console. They save us rendering, templates without a build step, controls, and plots. -->
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>bootstrap</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
     <!-- Log configurations that people bring. Provided: the distribution has these for the nodes and for Connect, and puts them on the class
          path only where there is one. -->
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><scope>provided</scope></dependency>

@@ -56,6 +56,14 @@
       <outputDirectory>libs</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <scope>runtime</scope>
+      <excludes><exclude>org.webjars.npm:*</exclude><exclude>org.mvnpm:*</exclude></excludes>
+    </dependencySet>
+    <!-- Off the class path of nodes and commands. -->
+    <dependencySet>
+      <outputDirectory>libs/console</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <scope>runtime</scope>
+      <includes><include>org.webjars.npm:*</include><include>org.mvnpm:*</include></includes>
     </dependencySet>
   </dependencySets>
 </component>

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /** Where {@code --reset-offsets} moves a group's offsets to. */
-sealed interface ResetStrategy {
+public sealed interface ResetStrategy {
 
     record ToEarliest() implements ResetStrategy {}
 

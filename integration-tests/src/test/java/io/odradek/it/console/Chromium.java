@@ -1,0 +1,104 @@
+package io.odradek.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.AriaRole;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The system's Chromium under Playwright, which downloads no browser. Closing fails if a page threw or broke its policy. */
+final class Chromium implements AutoCloseable {
+    private static final int DEADLINE_MS = 60_000;
+
+    private final Playwright playwright;
+    private final Browser browser;
+    private final List<String> faults = new ArrayList<>();
+
+    /** Skips the test where there is none. */
+    Chromium() {
+        Optional<Path> found = Stream.of(
+                        System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .flatMap(dir -> Stream.of("chromium", "chromium-browser", "google-chrome")
+                        .map(name -> Path.of(dir, name)))
+                .filter(Files::isExecutable)
+                .findFirst();
+        String skipped =
+                "SKIPPED: the console is not tested in a browser, for no chromium is on the PATH: apt-get install chromium.";
+        if (found.isEmpty()) {
+            System.err.println(skipped);
+        }
+        assumeTrue(found.isPresent(), skipped);
+        PlaywrightAssertions.setDefaultAssertionTimeout(DEADLINE_MS);
+        playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        try {
+            browser = playwright
+                    .chromium()
+                    .launch(new BrowserType.LaunchOptions()
+                            .setExecutablePath(found.orElseThrow())
+                            .setArgs(List.of(
+                                    "--disable-gpu",
+                                    "--disable-quic",
+                                    "--disable-lcd-text",
+                                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
+        } catch (RuntimeException e) {
+            playwright.close();
+            throw e;
+        }
+    }
+
+    /** In a profile of its own. */
+    Page signedIn(String url, String user, String password) {
+        Page page = browser.newPage(new Browser.NewPageOptions().setTimezoneId("Europe/Prague"));
+        page.setDefaultTimeout(DEADLINE_MS);
+        page.onPageError(faults::add);
+        page.onConsoleMessage(message -> {
+            if (message.type().equals("error") && !message.text().startsWith("Failed to load resource")) {
+                faults.add(message.text());
+            }
+        });
+        page.navigate(url);
+        field(page, "User").fill(user);
+        field(page, "Password").fill(password);
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".tiles")).isVisible();
+        return page;
+    }
+
+    /** The open dialog, or else the page. */
+    private static Locator front(Page page) {
+        return page.locator("dialog[open], body:not(:has(dialog[open]))");
+    }
+
+    static Locator field(Page page, String label) {
+        return front(page).getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
+    }
+
+    static void press(Page page, String button) {
+        front(page)
+                .getByRole(
+                        AriaRole.BUTTON,
+                        new Locator.GetByRoleOptions().setName(button).setExact(true))
+                .click();
+    }
+
+    @Override
+    public void close() {
+        playwright.close();
+        assertEquals(List.of(), faults);
+    }
+}

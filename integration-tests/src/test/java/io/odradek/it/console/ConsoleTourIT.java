@@ -1,0 +1,131 @@
+package io.odradek.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.odradek.it.console.Chromium.field;
+import static io.odradek.it.console.Chromium.press;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import io.odradek.it.LogTails;
+import io.odradek.it.cluster.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Three brokers, {@code -Dconsole.topics=5000} and live traffic: prints how long pages take, and leaves pictures of each in
+ * {@code target/console}, light, dark and 390 pixels wide.
+ */
+@ExtendWith(LogTails.class)
+@EnabledIfSystemProperty(named = "console.topics", matches = "\\d+")
+final class ConsoleTourIT {
+    private static final int LOADS = 11;
+
+    /** Notes when the frame after the first row of a table has been painted. */
+    private static final String STOPWATCH = """
+            new MutationObserver((_, observer) => {
+              if (!document.querySelector('tbody tr')) return;
+              observer.disconnect();
+              requestAnimationFrame(() => setTimeout(() => window.shownMs = Math.round(performance.now())));
+            }).observe(document, { childList: true, subtree: true });
+            """;
+
+    @Test
+    void everyPageIsShownAndFitsAPhone() throws Exception {
+        try (var chromium = new Chromium();
+                var cluster = ConsoleCluster.start("console-tour", 3, System.getProperty("console.heap", "256m"));
+                var _ = new Shop(cluster, Integer.getInteger("console.topics"))) {
+            Await.until(
+                    "traffic",
+                    Duration.ofMinutes(3),
+                    () -> cluster.committed("fulfilment", new TopicPartition("orders", 0)) > 500);
+            long began = System.nanoTime();
+            Caller admin = cluster.admin();
+            System.out.printf(
+                    "first sign-in, which loads the console: %d ms%n", (System.nanoTime() - began) / 1_000_000);
+            for (String request : List.of("GET cluster", "GET topics")) {
+                time(request, () -> {
+                    long asked = System.nanoTime();
+                    admin.json(request);
+                    return (System.nanoTime() - asked) / 1_000_000;
+                });
+            }
+            Page page = chromium.signedIn(cluster.url(), ConsoleCluster.ADMIN, ConsoleCluster.PASSWORD);
+            page.addInitScript(STOPWATCH);
+            time("first page, from reload to paint", () -> {
+                page.waitForTimeout(1000);
+                page.reload();
+                return Long.valueOf(String.valueOf(
+                        page.waitForFunction("() => window.shownMs").jsonValue()));
+            });
+            tour(page);
+            cluster.nodes().node(3).kill();
+            open(page, "cluster");
+            assertThat(page.locator("main")).containsText("1 broker down");
+            shoot(page, "cluster-degraded");
+            shoot(open(page, "explain"), "explain");
+        }
+    }
+
+    private static void time(String what, Callable<Long> once) throws Exception {
+        List<Long> ms = new ArrayList<>();
+        for (int i = 0; i < LOADS; i++) {
+            ms.add(once.call());
+        }
+        System.out.printf(
+                "%s: median %d ms of %s%n", what, ms.stream().sorted().toList().get(LOADS / 2), ms);
+    }
+
+    /** The pauses let plots fill. */
+    private static void tour(Page page) {
+        page.waitForTimeout(35_000);
+        shoot(page, "cluster");
+        for (String name : List.of("brokers", "quorum", "groups", "configs", "users", "acls", "quotas")) {
+            shoot(open(page, name), name);
+        }
+        shoot(open(page, "topics?sort=rate"), "topics");
+        open(page, "topic?topic=orders").waitForTimeout(15_000);
+        shoot(page, "topic");
+        open(page, "group?group=fulfilment").waitForTimeout(15_000);
+        shoot(page, "group");
+        shoot(open(page, "topic?topic=orders&tab=messages"), "messages");
+        page.locator("tbody button").first().click();
+        page.locator("dialog pre").first().waitFor();
+        shoot(page, "message");
+        press(page, "Close");
+        press(page, "Produce");
+        shoot(page, "produce");
+        press(open(page, "group?group=billing-nightly"), "Reset offsets");
+        field(page, "Reset to").selectOption("latest");
+        press(page, "Preview");
+        page.locator("dialog table").waitFor();
+        shoot(page, "reset");
+    }
+
+    private static Page open(Page page, String place) {
+        page.evaluate("place => location.hash = '#/' + place", place);
+        page.reload();
+        page.locator("main :is(tbody, .facts, .finding)").first().waitFor();
+        return page;
+    }
+
+    private static void shoot(Page page, String name) {
+        for (String look : List.of("phone", "dark", "light")) {
+            int width = look.equals("phone") ? 390 : 1280;
+            page.setViewportSize(width, 860);
+            page.emulateMedia(new Page.EmulateMediaOptions()
+                    .setColorScheme(look.equals("dark") ? ColorScheme.DARK : ColorScheme.LIGHT));
+            page.waitForTimeout(200);
+            page.screenshot(
+                    new Page.ScreenshotOptions().setPath(Path.of("target/console", name + "-" + look + ".png")));
+            assertEquals(width, page.evaluate("document.documentElement.scrollWidth"), name);
+        }
+    }
+}

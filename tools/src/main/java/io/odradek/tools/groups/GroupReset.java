@@ -1,0 +1,34 @@
+package io.odradek.tools.groups;
+
+import io.odradek.tools.cli.Failure;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+
+/** {@code --reset-offsets} of one group, for callers that are no command. */
+public record GroupReset(Admin admin, int timeoutMs, String group) {
+    /**
+     * The new offset of each partition.
+     *
+     * @param topic as {@code --topic} takes it; empty for all that the group has committed offsets of
+     * @param execute whether they are committed, too
+     */
+    public Map<TopicPartition, Long> run(String topic, ResetStrategy strategy, boolean execute)
+            throws ExecutionException, InterruptedException {
+        var silent = new PrintWriter(Writer.nullWriter());
+        var topics = topic.isEmpty() ? null : List.of(TopicArgument.parse(topic));
+        var plan = new OffsetReset(new GroupClient(admin, timeoutMs), silent, silent, topics, execute)
+                .reset(List.of(group), _ -> strategy)
+                .get(group);
+        if (plan == null) {
+            throw new Failure(
+                    "The group '%s' has members, which would overwrite the new offsets: stop its consumers first."
+                            .formatted(group));
+        }
+        return plan;
+    }
+}

@@ -1,0 +1,81 @@
+package io.odradek.tools.web.pages;
+
+import static io.odradek.tools.cli.Json.object;
+
+import io.odradek.tools.web.client.Visit;
+import io.odradek.tools.web.http.Listing;
+import io.odradek.tools.web.http.Params;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/** ACLs. */
+public final class AclPages {
+    private AclPages() {}
+
+    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
+        var acls = visit.admin().describeAcls(AclBindingFilter.ANY).values().get().stream()
+                .sorted(Comparator.comparing((AclBinding acl) -> acl.entry().principal())
+                        .thenComparing(acl -> acl.pattern().name())
+                        .thenComparing(AclBinding::toString));
+        return Listing.of(acls, acl -> row(acl).values().toString(), params).json(AclPages::row);
+    }
+
+    private static Map<String, @Nullable Object> row(AclBinding acl) {
+        return object(
+                "principal",
+                acl.entry().principal(),
+                "permission",
+                acl.entry().permissionType(),
+                "operation",
+                acl.entry().operation(),
+                "host",
+                acl.entry().host(),
+                "type",
+                acl.pattern().resourceType(),
+                "pattern",
+                acl.pattern().patternType(),
+                "name",
+                acl.pattern().name());
+    }
+
+    public static Object alter(Visit visit, Params params) throws ExecutionException, InterruptedException {
+        if (params.flag("remove")) {
+            visit.admin()
+                    .deleteAcls(List.of(binding(params, params::name).toFilter()))
+                    .all()
+                    .get();
+        } else {
+            visit.admin()
+                    .createAcls(
+                            List.of(binding(params, field -> params.name(field).strip())))
+                    .all()
+                    .get();
+        }
+        return Map.of();
+    }
+
+    private static AclBinding binding(Params params, Function<String, String> text) {
+        return new AclBinding(
+                new ResourcePattern(
+                        params.choice("type", ResourceType.class),
+                        text.apply("name"),
+                        params.choice("pattern", PatternType.class)),
+                new AccessControlEntry(
+                        text.apply("principal"),
+                        text.apply("host"),
+                        params.choice("operation", AclOperation.class),
+                        params.choice("permission", AclPermissionType.class)));
+    }
+}

@@ -1,0 +1,93 @@
+package io.odradek.tools.web.pages;
+
+import static io.odradek.tools.cli.Json.object;
+import static java.util.Objects.requireNonNull;
+
+import io.odradek.tools.web.client.Layout;
+import io.odradek.tools.web.client.Visit;
+import io.odradek.tools.web.http.Listing;
+import io.odradek.tools.web.http.Params;
+import io.odradek.tools.web.http.Refusal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Configs of brokers, topics and groups, with where each value comes from and what it means. */
+public final class ConfigPages {
+    private ConfigPages() {}
+
+    /** A broker without a name stands for all brokers. */
+    static ConfigResource resource(Params params) {
+        var type = params.choice("type", ConfigResource.Type.class);
+        if (type == ConfigResource.Type.BROKER) {
+            return new ConfigResource(type, params.has("name") ? String.valueOf(params.index("name")) : "");
+        }
+        return new ConfigResource(type, params.name("name"));
+    }
+
+    /** What somebody has set comes first. */
+    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
+        ConfigResource resource = resource(params);
+        if (resource.type() == ConfigResource.Type.BROKER
+                && !resource.isDefault()
+                && !visit.links()
+                        .use(link -> Layout.read(link, List.of()))
+                        .brokers()
+                        .containsKey(params.index("name"))) {
+            throw new Refusal(
+                    404,
+                    "Broker %s is not running, and only it knows its configs: choose another."
+                            .formatted(resource.name()));
+        }
+        var options = new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true);
+        var entries =
+                requireNonNull(visit.admin()
+                                .describeConfigs(List.of(resource), options)
+                                .all()
+                                .get()
+                                .get(resource))
+                        .entries()
+                        .stream()
+                        .sorted(Comparator.comparing(ConfigEntry::isDefault).thenComparing(ConfigEntry::name));
+        return Listing.of(entries, e -> e.name() + " " + Objects.toString(e.documentation(), ""), params)
+                .json(ConfigPages::row);
+    }
+
+    private static Object row(ConfigEntry entry) {
+        return object(
+                "name",
+                entry.name(),
+                "value",
+                entry.value(),
+                "source",
+                entry.source(),
+                "meaning",
+                entry.documentation(),
+                "sensitive",
+                entry.isSensitive(),
+                "readOnly",
+                entry.isReadOnly(),
+                "synonyms",
+                entry.synonyms().stream()
+                        .map(s -> object("name", s.name(), "value", s.value(), "source", s.source()))
+                        .toList());
+    }
+
+    public static Object alter(Visit visit, Params params) throws ExecutionException, InterruptedException {
+        var change = params.flag("remove")
+                ? new AlterConfigOp(new ConfigEntry(params.name("key"), ""), AlterConfigOp.OpType.DELETE)
+                : new AlterConfigOp(
+                        new ConfigEntry(params.name("key"), params.text("value")), AlterConfigOp.OpType.SET);
+        visit.admin()
+                .incrementalAlterConfigs(Map.of(resource(params), List.of(change)))
+                .all()
+                .get();
+        return Map.of();
+    }
+}

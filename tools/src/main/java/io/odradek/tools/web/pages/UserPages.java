@@ -1,0 +1,50 @@
+package io.odradek.tools.web.pages;
+
+import static io.odradek.tools.cli.Json.object;
+
+import io.odradek.tools.web.client.Visit;
+import io.odradek.tools.web.http.Listing;
+import io.odradek.tools.web.http.Params;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+
+/** SCRAM users. */
+public final class UserPages {
+    private static final int ITERATIONS = 8192;
+
+    private UserPages() {}
+
+    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
+        var credentials = new TreeMap<>(
+                        visit.admin().describeUserScramCredentials().all().get())
+                .values().stream()
+                        .flatMap(user -> user.credentialInfos().stream().map(info -> Map.entry(user.name(), info)));
+        return Listing.of(credentials, Map.Entry::getKey, params)
+                .json(e -> object(
+                        "user",
+                        e.getKey(),
+                        "mechanism",
+                        e.getValue().mechanism().mechanismName(),
+                        "iterations",
+                        e.getValue().iterations()));
+    }
+
+    public static Object alter(Visit visit, Params params) throws ExecutionException, InterruptedException {
+        var mechanism = params.choice("mechanism", ScramMechanism.class);
+        UserScramCredentialAlteration change = params.flag("remove")
+                ? new UserScramCredentialDeletion(params.name("user"), mechanism)
+                : new UserScramCredentialUpsertion(
+                        params.name("user").strip(),
+                        new ScramCredentialInfo(mechanism, ITERATIONS),
+                        params.name("password"));
+        visit.admin().alterUserScramCredentials(List.of(change)).all().get();
+        return Map.of();
+    }
+}

@@ -1,0 +1,57 @@
+import { href, html, useApi } from '../core.js';
+import { byteRate, bytes, count, rate, several } from '../parts/format.js';
+import { Plot } from '../parts/plot.js';
+import { Head, LOAD, Loaded, Table, Tiles, badge, figure, topicLink } from '../parts/widgets.js';
+
+export const brokerState = ({ address, outOfSync, directories }) =>
+  !address ? badge('danger', 'Down')
+    : directories.some((directory) => !directory.online) ? badge('danger', 'Disk offline')
+      : outOfSync ? badge('warning', `${count(outOfSync)} out of sync`) : badge('success', 'Running');
+
+const BROKERS = [
+  { title: 'Broker', look: 'text-nowrap', cell: ({ id }) => html`<a href=${href('brokers')}>Broker ${id}</a>` },
+  { title: 'State', cell: brokerState },
+  figure('Leaders', 'leaders', 'wide'),
+  LOAD.rate,
+];
+const TOPICS = [{ title: 'Topic', look: 'name', cell: ({ name }) => topicLink(name) }, LOAD.rate, LOAD.size];
+
+function Verdict({ brokers, offline, underReplicated }) {
+  const down = brokers.filter((broker) => !broker.address).length;
+  const faults = [
+    down && `${several(down, 'broker')} down`,
+    offline && `${several(offline, 'partition')} offline`,
+    underReplicated && `${several(underReplicated, 'partition')} under-replicated`,
+  ].filter(Boolean);
+  return html`
+    <div class="alert alert-${offline ? 'danger' : faults.length ? 'warning' : 'success'} actions">
+      <span class="me-auto">${faults.join(', ') || 'Every partition has a leader, and every replica is in sync'}.</span>
+      ${faults.length > 0 && html`
+        <a class="alert-link me-2" href=${href('topics', { unhealthy: true })}>Which topics?</a>
+        <a class="alert-link" href=${href('explain')}>Why?</a>`}
+    </div>`;
+}
+
+export default function Cluster() {
+  const cluster = useApi('cluster');
+  return html`
+    <${Head} title="Cluster" note=${cluster.data?.clusterId} />
+    <${Loaded} from=${cluster}>${(data) => html`
+      <${Verdict} ...${data} />
+      <${Tiles} of=${{
+        Brokers: `${data.brokers.filter((broker) => broker.address).length} of ${data.brokers.length}`,
+        Topics: count(data.topics),
+        Partitions: count(data.partitions),
+        'Size on leaders': bytes(data.load.size),
+      }} />
+      <div class="pair">
+        <${Plot} title="Messages per second" at=${data.sampledAt} value=${data.load.rate} format=${rate} />
+        <${Plot} title="Growth on leaders" at=${data.sampledAt} value=${data.load.byteRate} format=${byteRate} />
+        <section class="card"><div class="bar"><h2>Brokers</h2></div><${Table} columns=${BROKERS} rows=${data.brokers} /></section>
+        <section class="card">
+          <div class="bar"><h2 class="me-auto">Busiest topics</h2><a href=${href('topics', { sort: 'rate' })}>All</a></div>
+          <${Table} columns=${TOPICS} rows=${data.busiest} id=${(topic) => topic.name} />
+        </section>
+      </div>`}
+    <//>`;
+}

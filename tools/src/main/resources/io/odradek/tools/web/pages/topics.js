@@ -1,0 +1,41 @@
+import { amend, change, go, html, useApi } from '../core.js';
+import { several } from '../parts/format.js';
+import { Field, Form, Opens, Switch } from '../parts/forms.js';
+import { Head, LOAD, List, Loaded, figure, health, topicLink } from '../parts/widgets.js';
+
+const COLUMNS = [
+  { title: 'Topic', look: 'name whole', sort: 'name', cell: ({ name }) => topicLink(name) },
+  { title: 'State', cell: health },
+  { ...figure('Partitions', 'partitions'), sort: 'partitions' },
+  figure('Replicas', 'replicas', 'wide'),
+  { ...LOAD.rate, sort: 'rate' },
+  LOAD.growth,
+  { ...LOAD.size, sort: 'size' },
+];
+
+async function create(fields) {
+  const topic = fields.topic.trim();
+  await change('topics', { ...fields, topic }, `Created ${topic}.`);
+  go('topic', { topic });
+}
+
+export default function Topics({ at }) {
+  const topics = useApi('topics', at);
+  const toggle = (label, field) => html`<${Switch} label=${label} on=${at[field]} set=${(on) => amend({ [field]: on || null, page: null })} />`;
+  return html`
+    <${Head} title="Topics" note=${topics.data && several(topics.data.total, 'topic')}>
+      <${Opens} label="Create topic">${() => html`
+        <${Form} action="Create" submit=${create}>
+          <${Field} label="Name" name="topic" required />
+          <${Field} half label="Partitions" name="partitions" inputmode="numeric" placeholder="Default" />
+          <${Field} half label="Replication factor" name="replicas" inputmode="numeric" placeholder="Default" />
+          <${Field} label="Configs" name="configs" rows="3" placeholder="cleanup.policy=compact" hint="One name=value on each line." />
+        <//>`}
+      <//>
+    <//>
+    <${Loaded} from=${topics}>${(data) => html`
+      <${List} stacked data=${data} columns=${COLUMNS} id=${(topic) => topic.name} filter="Filter topics">
+        ${toggle('Only unhealthy', 'unhealthy')}${toggle('With internal', 'internal')}
+      <//>`}
+    <//>`;
+}

@@ -1,0 +1,24 @@
+// An answer of Explain.
+import { html, post, useLayoutEffect, useState } from '../core.js';
+import { Loaded, badge } from './widgets.js';
+
+const SEVERITIES = { ok: ['success', 'OK'], warning: ['warning', 'Warning'], problem: ['danger', 'Problem'] };
+
+export const Findings = ({ answer }) => html`
+  <section class="card">
+    <div class="bar"><h2>${answer.question}</h2></div>
+    ${answer.findings.map(({ severity, text, next }) => html`
+      <div class="finding">
+        <div>${badge(...SEVERITIES[severity])}</div>
+        <div><p>${text}</p>${next.map((step) => html`<pre>${step}</pre>`)}</div>
+      </div>`)}
+  </section>`;
+
+/** Asks once: an answer may take the cluster some work. */
+export function Answer({ question }) {
+  const [state, setState] = useState({});
+  useLayoutEffect(() => {
+    post('explain', question).then((data) => setState({ data }), (error) => setState({ error }));
+  }, []);
+  return html`<${Loaded} from=${state}>${(answer) => html`<${Findings} answer=${answer} />`}<//>`;
+}

@@ -1,0 +1,67 @@
+// Keys and values as text, JSON or hex. A part is `{ size, base64 }`, and may hold only its first bytes.
+import { html, useState } from '../core.js';
+import { bytes } from './format.js';
+
+const TOKENS = /"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
+const INDENTS_MAX = 20;
+
+const octets = (part) => Uint8Array.from(atob(part.base64), (c) => c.charCodeAt(0));
+const hex = (data) => Array.from(data, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
+const text = (data, size) => new TextDecoder().decode(data, { stream: data.length < size });
+const isBinary = (decoded) => /[\0-\x08\x0e-\x1f\ufffd]/.test(decoded);
+
+function isJson(decoded) {
+  try {
+    JSON.parse(decoded);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Indents token by token: parsing and printing would round long numbers and drop repeated names. */
+function indented(json) {
+  let depth = 0;
+  const line = () => `\n${'  '.repeat(Math.min(depth, INDENTS_MAX))}`;
+  return json.match(TOKENS).map((token, i, all) => {
+    if (token === '{' || token === '[') depth++;
+    if (token === '}' || token === ']') depth--;
+    if (['{', '[', ','].includes(token)) return token + line();
+    if (['}', ']'].includes(token)) return line() + token;
+    if (token === ':') return ': ';
+    return html`<span class="json-${all[i + 1] === ':' ? 'name' : token[0] === '"' ? 'string' : 'word'}">${token}</span>`;
+  });
+}
+
+const dump = (data) => Array.from({ length: Math.ceil(data.length / 16) }, (_, i) => {
+  const row = data.subarray(i * 16, i * 16 + 16);
+  return `${(i * 16).toString(16).padStart(6, '0')}  ${hex(row).padEnd(47)}  ${String.fromCharCode(...row).replace(/[^ -~]/g, '.')}`;
+}).join('\n');
+
+/** For one line. */
+export function glimpse(part) {
+  if (!part?.size) return html`<i class="soft">${part ? 'empty' : 'null'}</i>`;
+  const data = octets(part);
+  const decoded = text(data, part.size);
+  return html`${isBinary(decoded) ? html`<i class="soft">hex </i>${hex(data)}` : decoded}${data.length < part.size && '…'}`;
+}
+
+export function Payload({ title, part }) {
+  const [chosen, choose] = useState();
+  if (!part?.size) return html`<section><h3>${title}</h3><pre>${glimpse(part)}</pre></section>`;
+  const data = octets(part);
+  const decoded = text(data, part.size);
+  const views = { Text: () => decoded, JSON: isJson(decoded) && (() => indented(decoded)), Hex: () => dump(data) };
+  const view = chosen ?? (isBinary(decoded) ? 'Hex' : views.JSON ? 'JSON' : 'Text');
+  return html`
+    <section aria-label=${title}>
+      <div class="actions">
+        <h3>${title}</h3>
+        <span class="soft me-auto">${data.length < part.size && `the first ${bytes(data.length)} of `}${bytes(part.size)}</span>
+        <div class="btn-group">${Object.keys(views).map((name) => html`
+          <button class="btn btn-sm quiet" aria-pressed=${name === view} disabled=${!views[name]} onClick=${() => choose(name)}>${name}</button>`)}
+        </div>
+      </div>
+      <pre class=${view === 'Hex' ? 'dump' : ''} tabindex="0">${views[view]()}</pre>
+    </section>`;
+}

@@ -1,0 +1,75 @@
+package io.odradek.tools.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A console without sign-in, as far as it answers without a cluster. */
+final class WebConsoleTest {
+    private static final String OWN = "X-Odradek-Console: 1";
+    private static final String HOST = "Host: localhost:8080";
+
+    private static int status(String request, String... headers) throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        try (var console = new WebConsole(Map.of(), Map.of("sign.in", "false"));
+                var socket = new Socket()) {
+            server.createContext("/", console);
+            server.start();
+            socket.connect(server.getAddress());
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream()
+                    .write((request + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
+                            .getBytes(UTF_8));
+            String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            assertTrue(answer.contains("default-src 'none'"), answer);
+            return Integer.parseInt(answer.split(" ", 3)[1]);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void onlyLoopbackNamesAreAnswered() throws IOException {
+        for (String host : List.of("LOCALHOST", "127.0.0.1:9000", "[::1]:9000")) {
+            assertEquals(200, status("GET /api/session", OWN, "Host: " + host), host);
+        }
+        for (String host : List.of("other.test", "localhost.other.test", "127.0.0.1.other.test:80", "")) {
+            assertEquals(403, status("GET /api/session", OWN, "Host: " + host), host);
+        }
+    }
+
+    @Test
+    void otherSitesAreRefused() throws IOException {
+        assertEquals(403, status("POST /api/topics", HOST));
+        assertEquals(403, status("OPTIONS /api/topics", HOST));
+        assertEquals(403, status("POST /api/topics", HOST, OWN, "Sec-Fetch-Site: same-site"));
+        assertEquals(404, status("GET /api/topic/delete?topic=a&confirm=a", HOST, OWN));
+    }
+
+    @Test
+    void onlyThePagesFilesAreServed() throws IOException {
+        for (String path : List.of(
+                "",
+                "pages/topics.js",
+                "lib/preact.js",
+                "lib/hooks.js",
+                "lib/htm.js",
+                "lib/uplot.js",
+                "lib/uplot.css",
+                "lib/bootstrap.css")) {
+            assertEquals(200, status("GET /" + path, HOST), path);
+        }
+        for (String path : List.of("WebConsole.class", "pages/../app.js", "%2e%2e/web/app.js", "pages/", "none.js")) {
+            assertEquals(404, status("GET /" + path, HOST), path);
+        }
+    }
+}
