@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.sun.net.httpserver.HttpServer;
@@ -77,26 +78,13 @@ final class ConsoleIT {
             fill("orders", 3, 900);
             findByKey(page);
             produceAndTail(page);
+            editConfig(page);
             resetGroup(page);
-            Map.of(
-                            "b",
-                            "zone-1",
-                            "r",
-                            "High watermark",
-                            "o",
-                            "Properties file",
-                            "u",
-                            "SCRAM",
-                            "a",
-                            "Add ACL",
-                            "q",
-                            "Set quota",
-                            "e",
-                            "Ask again")
-                    .forEach((key, text) -> {
-                        page.keyboard().type("g" + key);
-                        assertThat(page.locator("main:has(.card)")).containsText(text);
-                    });
+            addAndRemoveAcl(page);
+            for (String place : List.of("gb zone-1", "gr watermark", "go Properties", "gu SCRAM", "gq Quotas")) {
+                page.keyboard().type(place.split(" ")[0]);
+                assertThat(page.locator("main:has(.card)")).containsText(place.split(" ")[1]);
+            }
             press(page, "Sign out");
             assertThat(field(page, "Password")).isVisible();
         }
@@ -142,6 +130,31 @@ final class ConsoleIT {
         assertThat(page.locator("td.value")).containsText(new String[] {"Žižkov", "\"n\":17"});
     }
 
+    private static void editConfig(Page page) {
+        page.locator(".nav-link:text-is('Configs')").click();
+        field(page, "Filter by name or meaning").fill("min.insync.replicas");
+        press(page, "Edit min.insync.replicas");
+        field(page, "Value").fill("2");
+        press(page, "What would it do?");
+        assertThat(page.locator("dialog .finding").first()).isVisible();
+        field(page, "Value").fill("1");
+        press(page, "Save");
+        assertThat(page.locator("dialog")).hasCount(0);
+        assertThat(page.locator("tr:has(.code:text-is('min.insync.replicas'))")).containsText("This topic");
+    }
+
+    private static void addAndRemoveAcl(Page page) {
+        page.keyboard().type("ga");
+        press(page, "Add ACL");
+        field(page, "Principal").fill("User:" + MARKUP);
+        field(page, "Resource name").fill("orders");
+        press(page, "Add");
+        Locator row = page.locator("tr", new Page.LocatorOptions().setHasText(MARKUP));
+        row.locator("button").click();
+        page.locator("dialog .btn-danger").click();
+        assertThat(row).hasCount(0);
+    }
+
     private static void resetGroup(Page page) throws Exception {
         var partition = new TopicPartition("orders", 0);
         cluster.commit(MARKUP, partition, 250);
@@ -155,6 +168,7 @@ final class ConsoleIT {
         assertThat(page.locator("dialog td")).hasText(new String[] {"orders-0", "250", "10"});
         assertEquals(250, cluster.committed(MARKUP, partition));
         press(page, "Reset 1 partition");
+        assertThat(page.locator("dialog")).hasCount(0);
         assertThat(page.locator("td[data-title=Committed]")).hasText("10");
         assertEquals(10, cluster.committed(MARKUP, partition));
     }

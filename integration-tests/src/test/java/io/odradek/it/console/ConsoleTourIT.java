@@ -110,8 +110,9 @@ final class ConsoleTourIT {
     }
 
     private static Page open(Page page, String place) {
-        page.evaluate("place => location.hash = '#/' + place", place);
-        page.reload();
+        page.evaluate(
+                "place => new Promise(done => { onhashchange = () => setTimeout(done); location.hash = place; })",
+                "#/" + place);
         page.locator("main :is(tbody, .facts, .finding)").first().waitFor();
         return page;
     }

@@ -22,7 +22,7 @@ let afterG = false;
 
 function onKey(event, help) {
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
-  if (event.target.matches('input, select, textarea')) {
+  if (event.target.matches('input:not([type=checkbox]), select, textarea')) {
     if (event.key !== 'Escape') return;
     event.preventDefault();
     return event.target.blur();
@@ -59,7 +59,7 @@ function Toast() {
   return html`<div role="status">${said && html`<div class="said">${said.detail}</div>`}</div>`;
 }
 
-const Brand = () => html`<a class="brand" href="#/"><img src="logo.svg" alt="" width="28" height="28" />Odradek</a>`;
+const Brand = () => html`<a class="brand" href="#/"><img src=${import.meta.resolve('./logo.svg')} alt="" width="28" height="28" />Odradek</a>`;
 
 function Console({ session }) {
   const [{ page, at }, setRoute] = useState(route);
@@ -70,7 +70,6 @@ function Console({ session }) {
   useEvent('keydown', (event) => onKey(event, () => setHelp(true)));
   useLayoutEffect(() => {
     document.title = `${at[page] ?? current?.title ?? 'No such page'} · Odradek`;
-    document.querySelector('aside [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
     document.querySelector('main').focus({ preventScroll: true });
     scrollTo(0, 0);
   }, [place]);

@@ -53,6 +53,9 @@ public final class Survey {
 
     public Sample sample() {
         if (System.nanoTime() - dueNanos >= 0 && sampling.compareAndSet(false, true)) {
+            if (System.nanoTime() - dueNanos >= STALE_NANOS) {
+                sample = Sample.NONE; // Nobody looked for a while: its rates are not those of now.
+            }
             Thread.ofPlatform().daemon().name("console-sample").start(this::takeSample);
         }
         return sample;

@@ -1,5 +1,6 @@
 package io.odradek.tools.web.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -11,11 +12,11 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /** The pages' files, ours and the webjars', each read once. Thread-safe by its map. */
 public final class Assets {
+    private static final Pattern EDITION = Pattern.compile("^/\\d+/");
     private static final Pattern OWN = Pattern.compile("(/pages|/parts)?/[a-z-]+\\.(html|js|css|svg)");
     private static final Map<String, String> TYPES =
             Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
@@ -47,6 +48,9 @@ public final class Assets {
         }
     }
 
+    /** Leads every path, so that browsers may keep the files and still get new ones after an upgrade. */
+    private final String edition = String.valueOf(System.currentTimeMillis());
+
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
     public void serve(HttpExchange exchange, String path) throws IOException {
@@ -54,19 +58,22 @@ public final class Assets {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
             throw new Refusal(405, "Files are only read: use GET.");
         }
-        String name = path.equals("/") ? "/index.html" : path;
+        if (path.equals("/") || path.equals("/index.html")) {
+            String page = new String(files.computeIfAbsent("/index.html", Assets::read), UTF_8);
+            exchange.getResponseHeaders().set("Cache-Control", "no-cache");
+            Exchanges.send(
+                    exchange,
+                    200,
+                    "text/html",
+                    page.replace("{edition}", edition).getBytes(UTF_8));
+            return;
+        }
+        // A page that is open since before a restart, or is from another node, asks for another edition.
+        String name = EDITION.matcher(path).replaceFirst("/");
         byte[] file = files.computeIfAbsent(name, Assets::read);
-        var sum = new CRC32();
-        sum.update(file);
-        String tag = "\"" + Long.toHexString(sum.getValue()) + "\"";
-        exchange.getResponseHeaders().set("ETag", tag);
-        exchange.getResponseHeaders().set("Cache-Control", "no-cache");
-        boolean known = tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
-        Exchanges.send(
-                exchange,
-                known ? 304 : 200,
-                requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1))),
-                file);
+        exchange.getResponseHeaders()
+                .set("Cache-Control", path.startsWith("/" + edition + "/") ? "max-age=2592000, immutable" : "no-cache");
+        Exchanges.send(exchange, 200, requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1))), file);
     }
 
     private static byte[] read(String name) {

@@ -47,7 +47,7 @@ public final class Exchanges {
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("Referrer-Policy", "no-referrer");
         headers.set("Cross-Origin-Resource-Policy", "same-origin");
-        boolean bare = status == 304 || exchange.getRequestMethod().equals("HEAD");
+        boolean bare = exchange.getRequestMethod().equals("HEAD");
         exchange.sendResponseHeaders(status, bare ? -1 : body.length);
         for (int at = 0; !bare && at < body.length; at += WRITE_BYTES) {
             exchange.getResponseBody().write(body, at, Math.min(WRITE_BYTES, body.length - at));

@@ -31,7 +31,7 @@ public final class ClusterPages {
                 "sampledAt",
                 sample.atMs(),
                 "topics",
-                layout.topics().size(),
+                layout.topics().values().stream().filter(t -> !t.internal()).count(),
                 "partitions",
                 partitions.size(),
                 "offline",

@@ -4,13 +4,16 @@ import { Loaded, badge } from './widgets.js';
 
 const SEVERITIES = { ok: ['success', 'OK'], warning: ['warning', 'Warning'], problem: ['danger', 'Problem'] };
 
+/** A sentence begins with a capital; all else is a command. */
+const step = (text) => (/^[A-Z][a-z ]/.test(text) ? html`<p class="mt-2 fw-medium">${text}</p>` : html`<pre>${text}</pre>`);
+
 export const Findings = ({ answer }) => html`
   <section class="card">
     <div class="bar"><h2>${answer.question}</h2></div>
     ${answer.findings.map(({ severity, text, next }) => html`
       <div class="finding">
         <div>${badge(...SEVERITIES[severity])}</div>
-        <div><p>${text}</p>${next.map((step) => html`<pre>${step}</pre>`)}</div>
+        <div><p>${text}</p>${next.map(step)}</div>
       </div>`)}
   </section>`;
 

@@ -1,9 +1,10 @@
 // One figure over time. The history is the browser's, and begins when the page is opened.
 import { html, useEffect, useRef, useState } from '../core.js';
-import { time } from './format.js';
+import { byteRate, time } from './format.js';
 
 const KEPT_SECONDS = 600;
 const GAP_SECONDS = 30;
+const POWERS_OF_TWO = Array.from({ length: 50 }, (_, i) => 2 ** i);
 
 // Colours that suit both themes: a canvas does not follow the style sheet.
 function options(format, point) {
@@ -11,13 +12,16 @@ function options(format, point) {
   return {
     width: 0,
     height: 0,
-    padding: [10, 24, 0, 0],
+    padding: [10, 32, 0, 0],
     legend: { show: false },
     cursor: { y: false, drag: { x: false } },
-    scales: { x: { range: (_, min, max) => [Math.min(min, max - 30), max] }, y: { range: (_, min, max) => [0, Math.max(4, max * 1.15)] } },
+    scales: {
+      x: { range: ({ data: [times] }) => (times.length ? [Math.min(times[0], times.at(-1) - 15), times.at(-1)] : [0, 1]) },
+      y: { range: (_, min, max) => [0, Math.max(4, max * 1.15)] },
+    },
     axes: [
       { ...axis, size: 26, space: 80, grid: { show: false }, values: (_, ticks) => ticks.map((t) => time(t * 1000).slice(11, 19)) },
-      { ...axis, size: 76, values: (_, ticks) => ticks.map(format) },
+      { ...axis, size: 76, ...(format === byteRate && { incrs: POWERS_OF_TWO }), values: (_, ticks) => ticks.map(format) },
     ],
     series: [{}, { stroke: '#7c70ee', fill: '#7c70ee24', width: 2, points: { size: 4, fill: '#7c70ee' } }],
     hooks: { setCursor: [(plot) => point(plot.data[1][plot.cursor.idx])] },
