@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -22,6 +22,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
@@ -33,7 +34,7 @@ final class Shop implements AutoCloseable {
     private static final List<String> BUSY =
             List.of("page-views", "orders", "payments", "inventory.changes", "shipments", "audit-log");
     private static final List<String> TEAMS = List.of("billing", "catalog", "fraud", "search", "support");
-    private static final int TOPICS_AT_ONCE = 250;
+    private static final int TOPICS_AT_ONCE = 1000;
 
     private final ConsoleCluster cluster;
     private final Thread traffic;
@@ -66,11 +67,20 @@ final class Shop implements AutoCloseable {
             var some = IntStream.range(first, Math.min(topics, first + TOPICS_AT_ONCE))
                     .mapToObj(i ->
                             new NewTopic("%s.tenant-%04d".formatted(TEAMS.get(i % TEAMS.size()), i), 1, (short) 3));
-            admin.createTopics(some.toList(), new CreateTopicsOptions().timeoutMs(120_000))
-                    .all()
-                    .get();
+            create(some.toList());
         }
         traffic = Thread.ofPlatform().daemon().start(this::trade);
+    }
+
+    private void create(List<NewTopic> topics) throws Exception {
+        try (var patient = Admin.create(cluster.nodes().client(Map.of("request.timeout.ms", 120_000)))) {
+            patient.createTopics(topics).all().get();
+        } catch (ExecutionException e) {
+            // The client repeats a request when the controller changes.
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw e;
+            }
+        }
     }
 
     private static AclBinding acl(String user, String topic, PatternType pattern, AclOperation operation) {
