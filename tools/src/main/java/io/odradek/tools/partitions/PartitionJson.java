@@ -19,8 +19,8 @@ import org.apache.kafka.common.TopicPartitionReplica;
 import org.jspecify.annotations.Nullable;
 
 /** The files that these commands read and write, in Apache's shapes. Pure. */
-final class PartitionJson {
-    static final Comparator<TopicPartition> ORDER =
+public final class PartitionJson {
+    public static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
     private static final long VERSION = 1;
@@ -137,7 +137,7 @@ final class PartitionJson {
         return partitions;
     }
 
-    static String write(SortedMap<TopicPartition, List<Integer>> assignment) {
+    public static String write(SortedMap<TopicPartition, List<Integer>> assignment) {
         List<Object> partitions = new ArrayList<>();
         assignment.forEach((partition, replicas) -> partitions.add(Json.object(
                 "topic",

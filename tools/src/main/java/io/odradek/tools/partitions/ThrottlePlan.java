@@ -19,14 +19,14 @@ import org.apache.kafka.common.TopicPartition;
  * @param followers the same
  * @param brokers whose rates are to be set
  */
-record ThrottlePlan(
+public record ThrottlePlan(
         SortedMap<String, Set<String>> leaders, SortedMap<String, Set<String>> followers, Set<Integer> brokers) {
 
     /**
      * @param current where the partitions of {@code target} are, newcomers of a move included
      * @param moving what moves already: it stays under the throttle
      */
-    static ThrottlePlan of(
+    public static ThrottlePlan of(
             Map<TopicPartition, List<Integer>> current,
             Map<TopicPartition, PartitionReassignment> moving,
             Map<TopicPartition, List<Integer>> target) {

@@ -15,16 +15,21 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /** Sets and removes the configs that slow a reassignment down (KIP-73). */
-final class Throttles {
-    private static final List<String> RATES =
+public final class Throttles {
+    public static final List<String> RATES =
             List.of("leader.replication.throttled.rate", "follower.replication.throttled.rate");
-    private static final String LEADERS = "leader.replication.throttled.replicas";
-    private static final String FOLLOWERS = "follower.replication.throttled.replicas";
+    public static final String LEADERS = "leader.replication.throttled.replicas";
+    public static final String FOLLOWERS = "follower.replication.throttled.replicas";
 
     private final Admin admin;
 
     Throttles(Admin admin) {
         this.admin = admin;
+    }
+
+    /** Whether this is one of the four configs. */
+    public static boolean isKey(String name) {
+        return RATES.contains(name) || name.equals(LEADERS) || name.equals(FOLLOWERS);
     }
 
     /** First the replicas, so that they are throttled from the first byte on. */
@@ -61,7 +66,7 @@ final class Throttles {
                 (a, b) -> Stream.concat(a.stream(), b.stream()).toList());
     }
 
-    private static ConfigResource broker(int id) {
+    public static ConfigResource broker(int id) {
         return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
     }
 

@@ -1,0 +1,149 @@
+package io.odradek.tools.balance.plan;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The assignment while it is planned, and the rules that no move may break. Brokers and partitions are indexes. */
+final class Draft {
+    /** In place of the index of a broker that is fenced. */
+    static final int AWAY = -1;
+
+    final List<Broker> brokers;
+    final List<Partition> partitions;
+
+    /** The brokers that take replicas. */
+    final int[] open;
+
+    private final Map<Integer, Integer> indexes = new HashMap<>();
+    private final int[][] original;
+    private final int[][] replicas;
+    private final int[] racks;
+    private final long[] room;
+    private final BitSet[] movable;
+    private final BitSet touched = new BitSet();
+    private int movesLeft;
+
+    Draft(List<Broker> brokers, List<Partition> partitions, int movesMax) {
+        this.brokers = brokers;
+        this.partitions = partitions;
+        movesLeft = movesMax;
+        brokers.forEach(broker -> indexes.put(broker.id(), indexes.size()));
+        open = IntStream.range(0, brokers.size())
+                .filter(b -> brokers.get(b).isOpen())
+                .toArray();
+        List<String> names = brokers.stream().map(Broker::rack).toList();
+        racks = names.stream().mapToInt(names::indexOf).toArray();
+        room = brokers.stream().mapToLong(Broker::roomBytes).toArray();
+        movable = Stream.generate(BitSet::new).limit(brokers.size()).toArray(BitSet[]::new);
+        original = partitions.stream()
+                .map(p -> p.replicas().stream().mapToInt(this::index).toArray())
+                .toArray(int[][]::new);
+        replicas = Arrays.stream(original).map(int[]::clone).toArray(int[][]::new);
+        for (int p = 0; p < replicas.length; p++) {
+            if (!isPinned(p)) {
+                for (int broker : replicas[p]) {
+                    movable[broker].set(p);
+                }
+            }
+        }
+    }
+
+    int index(int brokerId) {
+        return indexes.getOrDefault(brokerId, AWAY);
+    }
+
+    boolean isPinned(int partition) {
+        return partitions.get(partition).pinned() || position(original[partition], AWAY) >= 0;
+    }
+
+    /** Not to be changed. */
+    int[] replicas(int partition) {
+        return replicas[partition];
+    }
+
+    /** The partitions on this broker that are not pinned. Not to be changed. */
+    BitSet movable(int broker) {
+        return movable[broker];
+    }
+
+    /** The partitions that the plan concerns. Not to be changed. */
+    BitSet touched() {
+        return touched;
+    }
+
+    /** Who leads it after the plan. */
+    int leader(int partition) {
+        return touched.get(partition)
+                ? replicas[partition][0]
+                : index(partitions.get(partition).leader());
+    }
+
+    /** Whether the plan has as many moves as it may have. */
+    boolean isFull() {
+        return movesLeft <= 0;
+    }
+
+    /** Whether there is room, and the partition is spread over racks no worse than before. */
+    boolean allows(int partition, int from, int to) {
+        int crowding = 0;
+        for (int other : replicas[partition]) {
+            if (other == to) {
+                return false;
+            }
+            if (other != from) {
+                crowding += (racks[other] == racks[to] ? 1 : 0) - (racks[other] == racks[from] ? 1 : 0);
+            }
+        }
+        return crowding <= 0 && room[to] > added(partition, to);
+    }
+
+    void move(int partition, int from, int to) {
+        replicas[partition][position(replicas[partition], from)] = to;
+        movable[from].clear(partition);
+        movable[to].set(partition);
+        room[from] += added(partition, from);
+        room[to] -= added(partition, to);
+        touch(partition);
+    }
+
+    void lead(int partition, int broker) {
+        int[] order = replicas[partition];
+        System.arraycopy(order, 0, order, 1, position(order, broker));
+        order[0] = broker;
+        touch(partition);
+    }
+
+    /** Counts a move between a broker's directories, which leaves the one it goes to with this much room. */
+    void shift(int broker, long roomBytes) {
+        room[broker] = Math.min(room[broker], roomBytes);
+        movesLeft--;
+    }
+
+    /** What leaves a broker makes no room in the same plan: it may leave last, and is deleted later still. */
+    private long added(int partition, int broker) {
+        return position(original[partition], broker) >= 0
+                ? 0
+                : partitions.get(partition).bytes();
+    }
+
+    private void touch(int partition) {
+        if (!touched.get(partition)) {
+            touched.set(partition);
+            movesLeft--;
+        }
+    }
+
+    static int position(int[] brokers, int broker) {
+        for (int i = 0; i < brokers.length; i++) {
+            if (brokers[i] == broker) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.tools.balance;
+
+import org.jspecify.annotations.NullMarked;
