@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.CommittingMember;
 import io.odradek.it.LogTails;
+import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
@@ -16,6 +17,8 @@ import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
+import io.odradek.tools.roll.RollingRestartCommand;
+import io.odradek.tools.storage.FeaturesCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +28,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,8 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A cluster of a release, with data of that release, is upgraded node by node while clients write:
- * old and new nodes lead and follow each other, and nothing is lost or doubled.
+ * A cluster of a release, with data of that release, is upgraded by {@code kafka-rolling-restart.sh} while clients
+ * write: old and new nodes lead and follow each other, and nothing is refused, lost or doubled. With {@code
+ * -Dupgrade.back=true} it goes back and forth, and again with features finalized.
  */
 @ExtendWith(LogTails.class)
 final class UpgradeIT {
@@ -78,15 +81,29 @@ final class UpgradeIT {
                     var classic = new CommittingMember(client, "classic", "classic", TOPIC);
                     var consumer = new CommittingMember(client, "consumer", "consumer", TOPIC)) {
                 awaitMore(producer);
-                for (NodeProcess node : cluster.nodes()) {
-                    upgrade(cluster, node);
-                    awaitMore(producer);
+                failuresStopTheRoll(cluster);
+                roll(cluster, Distribution.underTest(), producer);
+                if (Boolean.getBoolean("upgrade.back")) {
+                    roll(cluster, old, producer);
+                    roll(cluster, Distribution.underTest(), producer);
+                    new ToolCall(new FeaturesCommand(), cluster, "upgrade", "--feature", "transaction.version=2")
+                            .result()
+                            .ok();
+                    roll(cluster, old, producer);
+                    roll(cluster, Distribution.underTest(), producer);
+                    String features = new ToolCall(new FeaturesCommand(), cluster, "describe")
+                            .result()
+                            .ok();
+                    assertTrue(
+                            features.lines()
+                                    .anyMatch(l -> l.matches(".*transaction.version.*FinalizedVersionLevel: 2.*")),
+                            features);
                 }
                 var answers = producer.finish();
                 var read = TopicReader.readAll(client, TOPIC, PARTITIONS);
                 Verdict verdict = Verdict.of(answers, read);
                 System.out.println("UpgradeIT: " + verdict);
-                assertTrue(verdict.clean(), verdict::toString);
+                assertTrue(verdict.clean() && verdict.refused() + verdict.unknown() == 0, verdict::toString);
                 for (CommittingMember member : List.of(classic, consumer)) {
                     Await.until("all is read", SOON, () -> committed(member) == verdict.read());
                     assertNull(member.failure());
@@ -99,21 +116,41 @@ final class UpgradeIT {
         }
     }
 
-    /** Stops a node, one of them by kill -9, and starts today's version on its disks. */
-    private static void upgrade(ProcessCluster cluster, NodeProcess node) throws Exception {
-        if (node.id() == KILLED) {
-            node.kill();
-        } else {
-            node.stop(SOON);
-        }
-        node.install(Distribution.underTest());
-        node.start();
-        cluster.awaitWhole();
-        cluster.awaitInSync(TOPIC, 3, SOON);
-        // Old and new nodes lead each other now.
-        cluster.admin().electLeaders(ElectionType.PREFERRED, null).partitions().get();
-        cluster.createTopic("made-after-" + node.id(), 1, 3, Map.of());
-        configureGroup(cluster, "group-" + node.id());
+    private static void failuresStopTheRoll(ProcessCluster cluster) throws Exception {
+        String plan =
+                restart(cluster, "--dry-run", "--command", "exit 1").result().ok();
+        assertTrue(plan.lines().toList().get(3).contains("(active)"), plan);
+        restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "go on with --nodes 2");
+        restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("gave up");
+    }
+
+    private static ToolCall restart(ProcessCluster cluster, String... args) {
+        return new ToolCall(new RollingRestartCommand(), cluster, args);
+    }
+
+    /** Stops each node, one of them by kill -9, and starts another version on its disks. */
+    private static void roll(ProcessCluster cluster, Distribution to, SteadyProducer producer) throws Exception {
+        List<Integer> order = Roll.through(cluster, node -> {
+            useCluster(cluster);
+            if (node.id() == KILLED) {
+                node.kill();
+            } else {
+                node.stop(SOON);
+            }
+            node.install(to);
+            node.start();
+        });
+        assertEquals(List.of(1, 2, 3), order.stream().sorted().toList());
+        useCluster(cluster);
+        awaitMore(producer);
+    }
+
+    /** Fails if the roll has not waited for the node before. */
+    private static void useCluster(ProcessCluster cluster) throws Exception {
+        String name = "made-" + System.nanoTime();
+        assertEquals(3, cluster.admin().describeCluster().nodes().get().size());
+        cluster.createTopic(name, 1, 3, Map.of());
+        configureGroup(cluster, name);
     }
 
     /** What the release had no configs for, and its nodes must not stop at. */

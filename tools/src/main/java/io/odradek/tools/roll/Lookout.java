@@ -1,0 +1,118 @@
+package io.odradek.tools.roll;
+
+import io.odradek.tools.partitions.Placement;
+import io.odradek.tools.partitions.Replies;
+import io.odradek.tools.partitions.Throttles;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** Asks the cluster. Every call blocks for a bounded time. */
+record Lookout(Admin admin) {
+    private static final int BRIEF_MS = 2_000;
+
+    /** @param withConfigs whether {@code min.insync.replicas} is wanted, which costs most where topics are many */
+    Snapshot look(boolean withConfigs) {
+        Set<String> topics = Replies.topics(admin);
+        Map<String, Integer> minInSync = new HashMap<>();
+        if (withConfigs) {
+            var resources = topics.stream()
+                    .map(t -> new ConfigResource(ConfigResource.Type.TOPIC, t))
+                    .toList();
+            Replies.ofExisting(admin.describeConfigs(resources).values())
+                    .forEach((topic, config) -> minInSync.put(
+                            topic.name(),
+                            Integer.valueOf(
+                                    config.get("min.insync.replicas").value().strip())));
+        }
+        return nodes(Replies.placements(admin, topics), minInSync);
+    }
+
+    /** Without partitions. */
+    Snapshot glance() {
+        return nodes(Map.of(), Map.of());
+    }
+
+    private Snapshot nodes(Map<TopicPartition, Placement> partitions, Map<String, Integer> minInSync) {
+        QuorumInfo quorum = Replies.of(admin.describeMetadataQuorum().quorumInfo());
+        Map<Integer, Member> members = new TreeMap<>();
+        Map<Integer, Long> caughtUp = new TreeMap<>();
+        for (var voter : quorum.voters()) {
+            int id = voter.replicaId();
+            caughtUp.put(id, voter.lastCaughtUpTimestamp().orElse(-1));
+            members.put(
+                    id,
+                    Stream.ofNullable(quorum.nodes().get(id))
+                            .flatMap(n -> n.endpoints().stream())
+                            .findFirst()
+                            .map(at -> new Member(id, at.host(), at.port(), false, true))
+                            .orElseGet(() -> new Member(id, "", 0, false, true)));
+        }
+        Set<Integer> serving = new TreeSet<>();
+        for (Node broker : brokers()) {
+            members.put(
+                    broker.id(),
+                    new Member(broker.id(), broker.host(), broker.port(), true, caughtUp.containsKey(broker.id())));
+            if (!broker.isFenced()) {
+                serving.add(broker.id());
+            }
+        }
+        return new Snapshot(members, serving, quorum.leaderId(), caughtUp, partitions, minInSync);
+    }
+
+    private Collection<Node> brokers() {
+        try {
+            return Replies.of(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                    .nodes());
+        } catch (UnsupportedVersionException _) {
+            return Replies.of(admin.describeCluster().nodes());
+        }
+    }
+
+    /** Needs no controller, unlike a glance. */
+    boolean isServing(int broker) {
+        return Replies.of(admin.describeCluster(new DescribeClusterOptions().timeoutMs(BRIEF_MS))
+                        .nodes())
+                .stream()
+                .anyMatch(n -> n.id() == broker);
+    }
+
+    /** Whether this very broker answers: the others take one that was killed for alive until its session ends. */
+    boolean answers(int broker) {
+        try {
+            var _ = Replies.of(admin.describeConfigs(
+                            List.of(Throttles.broker(broker)), new DescribeConfigsOptions().timeoutMs(BRIEF_MS))
+                    .all());
+            return true;
+        } catch (RetriableException _) {
+            return false;
+        }
+    }
+
+    void electPreferred(List<TopicPartition> partitions) {
+        Replies.of(admin.electLeaders(ElectionType.PREFERRED, Set.copyOf(partitions))
+                        .partitions())
+                .values()
+                .forEach(error -> {
+                    if (error.orElse(null) instanceof AuthorizationException refused) {
+                        throw refused;
+                    }
+                });
+    }
+}

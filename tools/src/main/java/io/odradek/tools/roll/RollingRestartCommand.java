@@ -1,0 +1,205 @@
+package io.odradek.tools.roll;
+
+import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.Table;
+import io.odradek.tools.cli.Tool;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code kafka-rolling-restart.sh}. */
+@Command(
+        name = "kafka-rolling-restart.sh",
+        sortOptions = false,
+        description =
+                "Restarts or upgrades one node after the other: each when it is safe to stop, the next when it is back in the quorum and in sync, the active controller last.")
+public final class RollingRestartCommand extends Tool {
+
+    /** A question to a node that has just gone must not hold up the watch, nor a node that is back be shunned for long. */
+    private static final Map<String, String> CLIENT_DEFAULTS = Map.of(
+            "request.timeout.ms",
+            "10000",
+            "default.api.timeout.ms",
+            "30000",
+            "reconnect.backoff.max.ms",
+            "250",
+            "retry.backoff.max.ms",
+            "250");
+
+    @Mixin
+    private AdminConnection cluster = new AdminConnection();
+
+    @Option(
+            names = "--command",
+            paramLabel = "<shell text>",
+            description =
+                    "Stops one node and starts it again. Run by /bin/sh, with NODE_ID, NODE_HOST and NODE_ROLES in its environment: put it in single quotes.")
+    private String command = "";
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "<id,...>",
+            description = "Only these nodes, also if they are down. Default: all brokers and voters.")
+    private @Nullable String nodes;
+
+    @Option(names = "--dry-run", description = "Show the order and what stands in the way, and restart nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--allow-downtime",
+            description = "Also restart nodes that a partition or the quorum can never do without.")
+    private boolean downtimeAllowed;
+
+    @Option(
+            names = "--timeout-seconds",
+            paramLabel = "<seconds>",
+            description =
+                    "The longest wait for a node to be safe to stop, to restart, and to be back, each. Default: 600.")
+    private int timeoutSeconds = 600;
+
+    @Option(
+            names = "--settle-seconds",
+            paramLabel = "<seconds>",
+            description = "How long a node must stay in sync before the next one stops. Default: 1.")
+    private int settleSeconds = 1;
+
+    public static void main(String[] args) {
+        Launcher.runAndExit(new RollingRestartCommand(), args);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        require(
+                dryRun || !command.isBlank(),
+                "Say how a node is restarted, such as --command 'ssh \"$NODE_HOST\" sudo systemctl restart kafka', or give --dry-run.");
+        require(timeoutSeconds >= 1, "--timeout-seconds must be 1 or more.");
+        require(settleSeconds >= 0, "--settle-seconds must be 0 or more.");
+        Set<Integer> named = named();
+        Properties client = cluster.properties();
+        CLIENT_DEFAULTS.forEach(client::putIfAbsent);
+        try (Admin admin = Admin.create(client)) {
+            var lookout = new Lookout(admin);
+            Snapshot now = lookout.look(true);
+            List<Member> chosen = now.order(chosen(now, named));
+            if (dryRun) {
+                Table.print(
+                        out(),
+                        List.of("NODE", "HOST", "ROLES", "NOW"),
+                        chosen.stream().map(n -> row(now, n)).toList());
+            }
+            chosen.forEach(node -> admit(now, node));
+            if (!dryRun) {
+                roll(lookout, chosen);
+            }
+        }
+        return 0;
+    }
+
+    private Set<Integer> named() {
+        if (nodes == null) {
+            return Set.of();
+        }
+        require(
+                nodes.strip().matches("\\d{1,9}([\\s,]+\\d{1,9})*,?"),
+                "--nodes takes ids, such as 1,2,3, not '%s'.".formatted(nodes));
+        return Arrays.stream(nodes.strip().split("[\\s,]+"))
+                .map(Integer::valueOf)
+                .collect(Collectors.toSet());
+    }
+
+    private static List<Member> chosen(Snapshot now, Set<Integer> named) {
+        for (int id : named) {
+            if (!now.members().containsKey(id)) {
+                throw new Failure("This cluster has no node %d: --nodes takes some of %s."
+                        .formatted(id, ids(now.members().values())));
+            }
+        }
+        return now.members().values().stream()
+                .filter(n -> named.isEmpty() || named.contains(n.id()))
+                .toList();
+    }
+
+    private void admit(Snapshot now, Member node) {
+        if (nodes == null && !now.isUp(node)) {
+            throw new Failure(
+                    "Node %d is down, so nothing was restarted: start it, or say with --nodes which nodes the command is run for."
+                            .formatted(node.id()));
+        }
+        now.downtime(node).filter(_ -> !downtimeAllowed).ifPresent(why -> {
+            throw new Failure(
+                    "Node %d cannot stop unnoticed, for %s, so nothing was restarted: add replicas, or give --allow-downtime."
+                            .formatted(node.id(), why));
+        });
+    }
+
+    private static List<String> row(Snapshot now, Member node) {
+        String state = now.obstacle(node)
+                .map(what -> "would wait for " + what)
+                .or(() -> now.downtime(node))
+                .orElse(now.isUp(node) ? "safe to stop" : "down");
+        return List.of(
+                Integer.toString(node.id()),
+                node.host(),
+                node.roles() + (node.id() == now.activeController() ? " (active)" : ""),
+                state);
+    }
+
+    private void roll(Lookout lookout, List<Member> chosen) throws InterruptedException {
+        long begun = System.nanoTime();
+        List<Member> left = new ArrayList<>(chosen);
+        while (!left.isEmpty()) {
+            Member node = next(lookout, left);
+            Consumer<String> say = text -> out().println("Node %d: %s.".formatted(node.id(), text));
+            var restart = new NodeRestart(lookout, node, new Waiting(Duration.ofSeconds(timeoutSeconds), say));
+            long nodeBegun = System.nanoTime();
+            try {
+                restart.awaitSafe(downtimeAllowed);
+                restart.restart(command);
+                restart.awaitBack(Duration.ofSeconds(settleSeconds));
+            } catch (Failure | KafkaException e) {
+                throw new Failure(
+                        "Stopped at node %d: %s; when that is mended, go on with --nodes %s"
+                                .formatted(node.id(), Launcher.sentence(e), ids(left)),
+                        e);
+            }
+            left.remove(node);
+            say.accept("back and in sync after " + since(nodeBegun)
+                    + (left.isEmpty() ? "" : " (left: --nodes " + ids(left) + ")"));
+        }
+        out().println("Restarted %d of %d nodes in %s.".formatted(chosen.size(), chosen.size(), since(begun)));
+    }
+
+    /** Asked anew each time, for another controller may have become the active one. */
+    private static Member next(Lookout lookout, List<Member> left) {
+        try {
+            return lookout.glance().order(left).getFirst();
+        } catch (RetriableException _) {
+            return left.getFirst();
+        }
+    }
+
+    private static String ids(Collection<Member> nodes) {
+        return nodes.stream().map(n -> Integer.toString(n.id())).collect(Collectors.joining(","));
+    }
+
+    private static String since(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - nanos) / 1e9);
+    }
+}

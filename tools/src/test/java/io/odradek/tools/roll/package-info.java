@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.tools.roll;
+
+import org.jspecify.annotations.NullMarked;
