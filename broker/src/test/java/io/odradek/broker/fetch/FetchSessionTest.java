@@ -5,6 +5,7 @@ import static io.odradek.broker.fetch.TwoShards.LEADER_EPOCH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.support.ManualShard;
@@ -175,7 +176,15 @@ final class FetchSessionTest {
 
         FetchCall call(Responder responder, boolean first) {
             RequestContext context = new RequestContext(
-                    version, "client", "127.0.0.1", principal, false, "PLAINTEXT", new ManualShard(), acls);
+                    version,
+                    "client",
+                    "127.0.0.1",
+                    principal,
+                    false,
+                    "PLAINTEXT",
+                    new ManualShard(),
+                    ClientSoftware.UNKNOWN,
+                    acls);
             return new FetchCall(context, request.build(), responder, follower, bytesMax, first, 7);
         }
 
