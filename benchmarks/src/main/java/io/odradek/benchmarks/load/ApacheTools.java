@@ -8,12 +8,8 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/**
- * Apache's own load programs, pointed at a cluster.
- *
- * @param options more of each command's, such as where the client's settings are
- */
-public record ApacheTools(ProcessCluster cluster, String bootstrap, List<String> options) {
+/** Apache's own load programs, pointed at a cluster. */
+public record ApacheTools(ProcessCluster cluster) {
     private static final String JARS = "integration-tests/kafka-tools/target/libs/*";
     private static final Pattern PRODUCED = Pattern.compile(
             "(\\d+) records sent, ([\\d.]+) records/sec .* ([\\d.]+) ms 50th," + ".* ([\\d.]+) ms 99th.*");
@@ -22,10 +18,6 @@ public record ApacheTools(ProcessCluster cluster, String bootstrap, List<String>
     private static final Pattern CONSUMED = Pattern.compile("(?:[^,]+, ){4}(\\d+), (?:[^,]+, ){4}([\\d.]+)");
 
     private static final int FEWEST_RECORDS = 1_000;
-
-    public ApacheTools(ProcessCluster cluster) {
-        this(cluster, cluster.bootstrap(), List.of());
-    }
 
     /**
      * What ProducerPerformance is to write.
@@ -44,8 +36,7 @@ public record ApacheTools(ProcessCluster cluster, String bootstrap, List<String>
     }
 
     public Produced produce(Stream stream, long records, int perSecond) {
-        var args = new ArrayList<>(options);
-        args.addAll(List.of("--bootstrap-server", bootstrap));
+        var args = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
         args.addAll(List.of("--topic", stream.topic));
         args.addAll(List.of("--num-records", "" + Math.max(records, FEWEST_RECORDS)));
         args.addAll(List.of("--record-size", "" + stream.recordBytes));
@@ -65,8 +56,7 @@ public record ApacheTools(ProcessCluster cluster, String bootstrap, List<String>
      * @param settings the consumer's, as {@code key=value}
      */
     public Consumed consume(String topic, long records, List<String> settings) {
-        var args = new ArrayList<>(options);
-        args.addAll(List.of("--bootstrap-server", bootstrap));
+        var args = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
         args.addAll(List.of("--topic", topic));
         args.addAll(List.of("--num-records", "" + records));
         args.addAll(List.of("--timeout", "60000"));
