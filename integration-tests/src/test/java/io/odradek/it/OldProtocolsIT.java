@@ -195,7 +195,8 @@ final class OldProtocolsIT {
         DebianClients.requirePython();
         String[] words = versionAndCodec.split(" ");
         if (!words[1].equals("none") && !words[1].equals("gzip")) {
-            requirePythonCodec(words[1]);
+            // The lz4 of 0.9 needs xxhash, too; without it the producer never sends.
+            requirePythonCodec(versionAndCodec.equals("0.9 lz4") ? "lz4_encode_old_kafka" : words[1] + "_encode");
         }
         String topic = "python-" + versionAndCodec.replace(' ', '-');
         cluster.createTopic(topic, 1, 3, Map.of());
@@ -209,10 +210,10 @@ final class OldProtocolsIT {
                 values(readByNewest(topic, 0, COUNT)));
     }
 
-    private static void requirePythonCodec(String codec) {
-        String check = "import kafka.codec, sys; sys.exit(not kafka.codec.has_" + codec + "())";
+    private static void requirePythonCodec(String encoder) {
+        String check = "import kafka.codec; kafka.codec." + encoder + "(b'x')";
         if (Command.of(DebianClients.PYTHON, "-c", check).run().status() != 0) {
-            abort("this Python has no " + codec);
+            abort("this Python lacks a library for " + encoder);
         }
     }
 
