@@ -43,7 +43,8 @@ final class FetchPart {
         for (FetchWatch.Order order : orders) {
             int left = budget - bytes;
             boolean anyway = (nothingYet && bytes == 0) || (oldClient && left > 0);
-            if (left <= 0 && !anyway && !full) {
+            // A follower's log is compared once, with or without room for records.
+            if (left <= 0 && !anyway && !full && order.kind() != FetchWatch.Order.Kind.FOLLOWER_START) {
                 reads.add(null);
                 continue;
             }

@@ -55,6 +55,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     private final ArrayDeque<FetchCall> parked = new ArrayDeque<>();
     private final ArrayDeque<FetchCall> arrived = new ArrayDeque<>();
     private boolean looking;
+    private boolean newsSinceLook;
     private boolean closed;
     private int nextEpoch = 1;
     private boolean offsetsDue;
@@ -233,9 +234,8 @@ final class FetchSession implements FetchWatch.Subscriber {
                 }
                 case FetchWatch.News.ToRead(var _, var read) -> {
                     if (partition != null) {
-                        if (read != null) {
-                            partition.bring(read);
-                        }
+                        partition.bring(read);
+                        newsSinceLook = true;
                         ready.add(partition);
                     } else if (read != null) {
                         Slices.close(read);
@@ -304,6 +304,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     private boolean look(FetchCall head) {
         boolean someWaited = ready.someWereLeftOut();
         List<SessionPartition> all = ready.takeAll();
+        newsSinceLook = false;
         FetchRound round = new FetchRound(all);
         boolean keepWatching = head.bytesMin() > 1;
         // The shard of the first in line reads first: others may use up the room.
@@ -386,7 +387,7 @@ final class FetchSession implements FetchWatch.Subscriber {
                 trail(partition);
             }
             decisive |= read.decisive();
-            if (bytes > 0 && bytes + (long) read.sizeInBytes() > head.bytesMax()) {
+            if (read.slice() != null && bytes > 0 && bytes + (long) read.sizeInBytes() > head.bytesMax()) {
                 round.drop(i);
                 leftOut.add(partition);
             } else {
@@ -409,7 +410,7 @@ final class FetchSession implements FetchWatch.Subscriber {
                 ready.add(round.partition(i));
             }
         }
-        return !arrived.isEmpty();
+        return newsSinceLook || !arrived.isEmpty();
     }
 
     private void learn(SessionPartition partition, int leaderEpoch, long highWatermark, long logStart) {

@@ -143,8 +143,11 @@ final class SessionPartition {
                 of, now, position, leaderEpoch, lastFetchedEpoch, flushed, bytesMax, false, keepWatching);
     }
 
-    /** What was read for it on its shard, unasked. */
-    void bring(PartitionRead read) {
+    /**
+     * What was read for it on its shard, unasked. News without a read outdates the one before, too: that one says that there is
+     * no more, and nobody would tell otherwise again.
+     */
+    void bring(@Nullable PartitionRead read) {
         dropBrought();
         brought = read;
     }

@@ -410,6 +410,16 @@ final class FetchSessionTest {
     }
 
     @Test
+    void recordsThatComeWhileAnotherShardFindsNothingAreSentAtOnce() {
+        Asked asked = new Fetch().from(at(a, 0), at(far, 0)).sendOnly();
+        broker.appendOnly(TOPIC, a);
+        broker.runOwnShard();
+        broker.run();
+
+        assertEquals(Map.of(a, List.of(0L), far, List.of()), asked.batches());
+    }
+
+    @Test
     void whoWaitsIsAnsweredWhenTheSessionEnds() {
         Asked asked = new Fetch().from(at(a, 0)).send();
         session().close();
@@ -475,5 +485,37 @@ final class FetchSessionTest {
         assertTrue(!next.isAnswered());
         broker.advanceMs(500);
         assertEquals(1, Objects.requireNonNull(next.partitions().get(a)).highWatermark());
+    }
+
+    @Test
+    void aThrottledFollowerGetsWhatWasWrittenBetweenItsTurnAndItsNextRequest() {
+        broker.throttledTopic(TOPIC, 10_000);
+        broker.append(TOPIC, a);
+        assertEquals(
+                Map.of(a, List.of()),
+                new Fetch().follower().from(at(a, 0)).send().batches());
+        broker.advanceMs(200);
+        broker.append(TOPIC, a);
+
+        assertEquals(Map.of(a, List.of(0L, 1L)), new Fetch().follower().send().batches());
+    }
+
+    /** The leader would otherwise stream to a log that it never compared, and believe nothing that the follower tells. */
+    @Test
+    void aFollowersLogIsComparedEvenWhenTheAnswerIsFull() {
+        follow(a);
+        broker.append(TOPIC, a);
+        broker.append(TOPIC, b);
+        FetchPartition diverged =
+                at(b, 1).toBuilder().lastFetchedEpoch(LEADER_EPOCH - 1).build();
+
+        Asked asked = new Fetch().follower().maxBytes(1).from(diverged).send();
+
+        assertEquals(Map.of(a, List.of(0L), b, List.of()), asked.batches());
+        assertEquals(
+                0,
+                Objects.requireNonNull(asked.partitions().get(b))
+                        .divergingEpoch()
+                        .endOffset());
     }
 }

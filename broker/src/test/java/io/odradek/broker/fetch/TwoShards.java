@@ -16,6 +16,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
@@ -96,6 +97,19 @@ final class TwoShards {
      * @param replicas of each partition; all are in sync
      */
     void topics(List<Integer> replicas, String... names) {
+        publish(records(replicas, replicas, names));
+    }
+
+    /** Makes this the cluster's topic: the follower is not in sync, and what is sent to it is throttled. */
+    void throttledTopic(String name, long bytesPerSecond) {
+        List<MetadataRecord> records = records(List.of(1, FOLLOWER), List.of(1), name);
+        records.add(ImageRecords.config(ConfigResource.topic(name), "leader.replication.throttled.replicas", "*"));
+        records.add(ImageRecords.config(
+                ConfigResource.broker(1), "leader.replication.throttled.rate", Long.toString(bytesPerSecond)));
+        publish(records);
+    }
+
+    private List<MetadataRecord> records(List<Integer> replicas, List<Integer> isr, String... names) {
         partitionEpoch++;
         List<MetadataRecord> records = new ArrayList<>();
         for (String name : names) {
@@ -104,7 +118,7 @@ final class TwoShards {
                 partitions.add(new PartitionImage(
                         i,
                         replicas,
-                        replicas,
+                        isr,
                         List.of(),
                         List.of(),
                         List.of(),
@@ -116,7 +130,7 @@ final class TwoShards {
             }
             records.addAll(ImageRecords.topic(new TopicImage(id(name), name, TreePVector.from(partitions))));
         }
-        publish(records);
+        return records;
     }
 
     private void publish(List<MetadataRecord> topics) {
@@ -149,6 +163,13 @@ final class TwoShards {
 
     /** Writes a batch of one record, and returns its size. */
     int append(String topic, int partition) {
+        int bytes = appendOnly(topic, partition);
+        run();
+        return bytes;
+    }
+
+    /** The same, once its shard runs. */
+    int appendOnly(String topic, int partition) {
         BatchBuilder builder = new BatchBuilder();
         builder.add(1000, null, ByteBuffer.allocate(10));
         ByteBuffer records = builder.build();
@@ -158,7 +179,6 @@ final class TwoShards {
         batch.add(0, new PartitionKey(id(topic), partition), records);
         int owner = shards.indexOf(id(topic), partition);
         shards.shard(owner).execute(() -> service.replicas(owner).append(batch));
-        run();
         return bytes;
     }
 
