@@ -14,11 +14,21 @@ public final class DueCheckpoints {
     /** So many logs move their recovery points on at once: each has all its files open for that. */
     private static final int AT_ONCE = 16;
 
+    /**
+     * A round's logs take turns over most of the minute between two rounds. Each creates, syncs, renames and deletes files: a
+     * thousand of them in a row would keep shard and disk from producers for seconds.
+     */
+    private static final long ROUND_NANOS = 50_000_000_000L;
+
+    private static final long GAP_NANOS_MAX = 100_000_000;
+
     private final Shard shard;
     private Set<ShardMember> changed = new LinkedHashSet<>();
     private final Set<ShardMember> recoverable = new LinkedHashSet<>();
     private final SequencedSet<ShardMember> waiting = new LinkedHashSet<>();
     private final Set<ShardMember> underWay = new HashSet<>();
+    private long gapNanos;
+    private boolean advancing;
 
     public DueCheckpoints(Shard shard) {
         this.shard = shard;
@@ -62,25 +72,31 @@ public final class DueCheckpoints {
         if (recovery) {
             waiting.addAll(recoverable);
             recoverable.clear();
-            advance();
+            gapNanos = Math.min(GAP_NANOS_MAX, ROUND_NANOS / Math.max(1, waiting.size()));
+            if (!advancing) {
+                advance();
+            }
         }
         return taken;
     }
 
     /** A flush of its log has ended, and with it perhaps a checkpoint. */
     void flushed(ShardMember partition) {
-        if (underWay.remove(partition)) {
-            shard.execute(this::advance);
-        }
+        underWay.remove(partition);
     }
 
     private void advance() {
         while (underWay.size() < AT_ONCE && !waiting.isEmpty()) {
             ShardMember next = waiting.removeFirst();
             underWay.add(next);
-            if (!next.checkpoint()) {
-                underWay.remove(next);
+            if (next.checkpoint()) {
+                break;
             }
+            underWay.remove(next);
+        }
+        advancing = !waiting.isEmpty();
+        if (advancing) {
+            Shard.Timer _ = shard.schedule(this::advance, gapNanos);
         }
     }
 }
