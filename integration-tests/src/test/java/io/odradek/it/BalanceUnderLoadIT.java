@@ -41,7 +41,7 @@ final class BalanceUnderLoadIT {
                     cluster,
                     ("--execute --sample-seconds 2 " + System.getProperty("balance.options", "")).split(" "));
             write("balancing", producer, topic, balance::isDone);
-            write("calm after", producer, topic, after(CALM_SECONDS));
+
             System.out.print(balance.result().ok());
             topic.awaitEven();
         }

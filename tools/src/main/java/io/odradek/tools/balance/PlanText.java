@@ -3,6 +3,7 @@ package io.odradek.tools.balance;
 import io.odradek.tools.balance.plan.Move;
 import io.odradek.tools.balance.plan.Plan;
 import io.odradek.tools.balance.plan.Shift;
+import io.odradek.tools.balance.run.Waves;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.cli.Table;
 import io.odradek.tools.partitions.PartitionJson;
@@ -45,7 +46,7 @@ final class PlanText {
                             copying,
                             plan.moves().size() - copying,
                             Amounts.bytes(bytesToCopy(plan)),
-                            Amounts.time(plan.secondsAtLeast(goals.bytesPerSecond())),
+                            Amounts.time(secondsAtLeast(plan, goals)),
                             Amounts.bytes(goals.bytesPerSecond())));
         }
         plan.moves().stream()
@@ -137,7 +138,7 @@ final class PlanText {
                 "bytesToCopy",
                 bytesToCopy(plan),
                 "secondsAtLeast",
-                plan.secondsAtLeast(goals.bytesPerSecond()),
+                secondsAtLeast(plan, goals),
                 "current",
                 assignment(plan, Move::from),
                 "proposed",
@@ -164,5 +165,9 @@ final class PlanText {
         SortedMap<TopicPartition, List<Integer>> replicas = new TreeMap<>(PartitionJson.ORDER);
         plan.moves().forEach(move -> replicas.put(move.partition(), side.apply(move)));
         return Json.parse(PartitionJson.write(replicas));
+    }
+
+    private static long secondsAtLeast(Plan plan, Goals goals) {
+        return Math.max(plan.secondsAtLeast(goals.bytesPerSecond()), Waves.secondsAtLeast(plan.moves(), goals.width()));
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the moves of one run, wave after wave, under the journal's lease. Where it ends early, {@link Sweeper} follows. */
 final class Mover {
-    private static final long POLL_MIN_MS = 50;
+    private static final long POLL_MIN_MS = 300;
     private static final long POLL_MAX_MS = 2_000;
     private static final long STALL_MINUTES = 10;
 
@@ -62,7 +62,13 @@ final class Mover {
         List<Setting> standing = both(journal.traces().throttles(), rates);
         journal.note(Traces.of(standing));
         throttles.add(rates);
+        long dueMs = time.nowMs();
         for (List<Move> wave : Waves.of(all.moves(), width)) {
+            long restMs = dueMs - time.nowMs();
+            if (restMs > 0) {
+                time.sleep(restMs);
+            }
+            dueMs = time.nowMs() + Waves.APART_SECONDS * 1_000;
             move(wave, standing);
             count(new Remainder(wave, List.of()));
         }

@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Cuts moves into waves that are small for every broker. Pure. */
-final class Waves {
+public final class Waves {
+    /** The throttle counts only bytes. Small partitions would move as fast as brokers and clients can take the changes. */
+    static final long APART_SECONDS = 2;
+
     /** A change of leader makes its producers wait for a moment, so few change at once. */
     private static final int PARTITIONS_MAX = 50;
 
@@ -28,6 +31,11 @@ final class Waves {
                                         move.newcomers().stream().map(id -> "receives " + id))
                                 .toList()
                         : List.of("leads " + move.to().getFirst()));
+    }
+
+    /** How long the moves take even with nothing to copy. */
+    public static long secondsAtLeast(List<Move> moves, int width) {
+        return APART_SECONDS * Math.max(0, of(moves, width).size() - 1);
     }
 
     /** One for each broker, for nothing throttles them. */
