@@ -60,7 +60,12 @@ final class AclIndex {
         }
 
         private static boolean any(@Nullable List<Acl> acls, Predicate<Acl> last) {
-            return acls != null && acls.stream().anyMatch(last);
+            for (int i = 0; acls != null && i < acls.size(); i++) {
+                if (last.test(acls.get(i))) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 

@@ -25,7 +25,7 @@ final class Guard<Q extends Request, R extends Response> {
 
     private final ApiKey key;
     private final List<Function<Q, @Nullable Right>> needs = new ArrayList<>();
-    private Function<Q, Stream<Right>> more = _ -> Stream.empty();
+    private @Nullable Function<Q, Stream<Right>> more;
     private final List<Parts<Q, R, ?, ?>> parts = new ArrayList<>();
     private @Nullable Veil<Q, R> veil;
     private @Nullable Rewrite<Q> before;
@@ -101,10 +101,12 @@ final class Guard<Q extends Request, R extends Response> {
                 return right;
             }
         }
-        return more.apply(request)
-                .filter(right -> !rights.has(right))
-                .findFirst()
-                .orElse(null);
+        return more == null
+                ? null
+                : more.apply(request)
+                        .filter(right -> !rights.has(right))
+                        .findFirst()
+                        .orElse(null);
     }
 
     List<Parts<Q, R, ?, ?>> parts() {
