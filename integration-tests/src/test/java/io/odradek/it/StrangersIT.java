@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.github.luben.zstd.ZstdOutputStream;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
@@ -33,8 +34,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import java.util.zip.GZIPOutputStream;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -61,12 +62,18 @@ final class StrangersIT {
     /** They come one after the other, this many a second. */
     private static final int PACE = 1_000;
 
+    /** Of kinds that each bring tens of kilobytes, or an HTTP/2 connection: a thousand take much of two cores that the client needs, too. */
+    private static final int PACE_OF_HEAVY = Integer.getInteger("strangers.heavy", 250);
+
+    private static final Pattern ONLY = Pattern.compile(System.getProperty("strangers.only", ""));
+
     /** Half-finished conversations stay open, this many at a time. */
     private static final int OPEN_MAX = 400;
 
     private static final long MEMORY_MAX_KB = 700 << 10;
     private static final short METADATA = 3;
     private static final short PRODUCE = 0;
+    private static final short ZSTD = 4;
 
     private final Random random = new Random(1);
     private final ArrayDeque<Socket> open = new ArrayDeque<>();
@@ -77,7 +84,11 @@ final class StrangersIT {
         void say(DataOutputStream out) throws IOException;
     }
 
-    private record Kind(String name, int port, Speech speech) {}
+    private record Kind(String name, int port, int pace, Speech speech) {
+        Kind(String name, int port, Speech speech) {
+            this(name, port, PACE, speech);
+        }
+    }
 
     /** A frame that says how long it is, and whatever follows. */
     private static void frame(DataOutputStream out, int length, int key, int version) throws IOException {
@@ -98,7 +109,7 @@ final class StrangersIT {
                 new Kind("makes noise", plain, out -> out.write(noise)),
                 new Kind("makes noise where TLS is spoken", tls, out -> out.write(noise)),
                 new Kind("makes noise where SASL is spoken", sasl, out -> out.write(noise)),
-                new Kind("makes noise at the controller", controller, out -> out.write(noise)),
+                new Kind("makes noise at the controller", controller, PACE_OF_HEAVY, out -> out.write(noise)),
                 new Kind(
                         "speaks HTTP",
                         plain,
@@ -108,7 +119,7 @@ final class StrangersIT {
                 new Kind("announces two gigabytes", plain, out -> out.writeInt(Integer.MAX_VALUE)),
                 new Kind("announces 60 KiB and sends a few bytes", sasl, out -> frame(out, 60 << 10, 17, 1)),
                 new Kind("announces a megabyte and sends a few bytes", plain, out -> frame(out, 1 << 20, PRODUCE, 9)),
-                new Kind("stops in the middle of a large question", plain, out -> {
+                new Kind("stops in the middle of a large question", plain, PACE_OF_HEAVY, out -> {
                     frame(out, 200 << 10, METADATA, 1);
                     for (int part = 0; part < 50; part++) {
                         out.write(noise);
@@ -125,17 +136,17 @@ final class StrangersIT {
                     frame(out, 14, METADATA, 1);
                     out.writeInt(Integer.MAX_VALUE);
                 }),
-                new Kind("sends records that unpack to a gigabyte", plain, out -> out.write(bomb)));
+                new Kind("sends records that unpack to a gigabyte", plain, PACE_OF_HEAVY, out -> out.write(bomb)));
     }
 
-    /** A produce request of version 3 whose one batch, of a megabyte in gzip, is a thousand times as large. */
+    /** A produce request whose one batch unpacks to a gigabyte. */
     private static byte[] bomb() {
         try {
             var packed = new ByteArrayOutputStream();
-            try (OutputStream gzip = new GZIPOutputStream(packed)) {
+            try (OutputStream zstd = new ZstdOutputStream(packed)) {
                 byte[] zeros = new byte[1 << 20];
                 for (int megabyte = 0; megabyte < 1_000; megabyte++) {
-                    gzip.write(zeros);
+                    zstd.write(zeros);
                 }
             }
             var batch = new ByteArrayOutputStream();
@@ -146,7 +157,7 @@ final class StrangersIT {
             out.writeInt(-1);
             out.writeByte(2);
             out.writeInt(0);
-            out.writeShort(1);
+            out.writeShort(ZSTD);
             out.writeInt(0);
             out.writeLong(0);
             out.writeLong(0);
@@ -173,7 +184,7 @@ final class StrangersIT {
             request.write(records);
             var all = new ByteArrayOutputStream();
             var whole = new DataOutputStream(all);
-            frame(whole, 10 + body.size(), PRODUCE, 3);
+            frame(whole, 10 + body.size(), PRODUCE, 7);
             body.writeTo(whole);
             return all.toByteArray();
         } catch (IOException e) {
@@ -183,18 +194,19 @@ final class StrangersIT {
 
     /** Each comes from an address of his own: one address has too few ports for all of them. */
     private void come(Kind kind) throws IOException {
+        var said = new ByteArrayOutputStream();
+        kind.speech.say(new DataOutputStream(said));
+
         long began = System.nanoTime();
         for (int i = 0; i < OF_EACH; i++) {
-            LockSupport.parkNanos(began + i * 1_000_000_000L / PACE - System.nanoTime());
+            LockSupport.parkNanos(began + i * 1_000_000_000L / kind.pace - System.nanoTime());
             var socket = new Socket();
             open.add(socket);
             var home = InetAddress.getByAddress(new byte[] {127, 1, (byte) (i >> 8), (byte) i});
             socket.bind(new InetSocketAddress(home, 0));
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), kind.port));
             try {
-                var out = new DataOutputStream(socket.getOutputStream());
-                kind.speech.say(out);
-                out.flush();
+                said.writeTo(socket.getOutputStream());
             } catch (IOException e) {
                 // It was thrown out while it spoke.
             }
@@ -214,6 +226,11 @@ final class StrangersIT {
         }
         times.sort(null);
         return times.get(times.size() * 99 / 100);
+    }
+
+    private static BooleanSupplier asLongAsAKindTakes() {
+        long end = System.nanoTime() + OF_EACH * 1_000_000_000L / PACE;
+        return () -> System.nanoTime() - end < 0;
     }
 
     /** Small requests that would each fill the heap of a node that did all they ask for. */
@@ -276,12 +293,15 @@ final class StrangersIT {
             var bytes = new ByteArraySerializer();
             try (var steady = new SteadyProducer(client, TOPIC, 1, 100, 100);
                     var timed = new KafkaProducer<>(client, bytes, bytes)) {
-                p99(timed, () -> false);
-                double before = p99(timed, () -> false);
+                p99(timed, asLongAsAKindTakes());
+                double before = p99(timed, asLongAsAKindTakes());
                 var report = new StringBuilder(
                         "%d strangers of each kind; p99 of others: %.1f ms without them%n".formatted(OF_EACH, before));
                 var ports = cluster.node(1).config();
                 for (Kind kind : kinds(ports.kafkaPort(), ports.controllerPort(), sasl, tls)) {
+                    if (!ONLY.matcher(kind.name).find()) {
+                        continue;
+                    }
                     var strangers = CompletableFuture.runAsync(() -> {
                         try {
                             come(kind);
@@ -293,6 +313,7 @@ final class StrangersIT {
                     report.append("  %.1f ms: %s%n".formatted(p99(timed, () -> !strangers.isDone()), kind.name));
                     strangers.get();
                 }
+                report.append("  %.1f ms: none, afterwards%n".formatted(p99(timed, asLongAsAKindTakes())));
                 askWhatTakesMuchMemory(cluster);
                 Verdict verdict = Verdict.of(steady.finish(), TopicReader.readAll(client, TOPIC, 1));
                 long memory = mostMemoryKb(cluster.node(1).pid());
