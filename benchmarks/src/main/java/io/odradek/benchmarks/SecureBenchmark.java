@@ -1,6 +1,7 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CpuTime;
+import io.odradek.benchmarks.load.LogIns;
 import io.odradek.benchmarks.load.WarmClients;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.Distribution;
@@ -8,11 +9,11 @@ import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.SealedListener;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.apache.kafka.clients.admin.Admin;
 
 /**
  * What the same load costs the nodes for a super user in plain, for one who has logged in and needs ACLs, and for one whose
@@ -21,7 +22,8 @@ import org.apache.kafka.clients.admin.Admin;
  * @param seconds about how long each user writes in a round
  */
 record SecureBenchmark(int seconds) implements Benchmark {
-    private static final int LOGINS = 300;
+    private static final int LOGINS = 1_500;
+    private static final int LOGINS_TO_WARM_UP = 6_000;
     private static final String TOPIC = "sealed";
     private static final int RECORD_BYTES = 1_000;
     private static final Map<String, String> TOPIC_SETTINGS =
@@ -32,6 +34,11 @@ record SecureBenchmark(int seconds) implements Benchmark {
 
     private static final int WRITTEN_IN_A_TURN = 10_000;
     private static final int READ_IN_A_TURN = 100_000;
+
+    /** A difference of one percent shows only between turns of milliseconds that follow each other, and in many of them. */
+    private static final int PAIRS_PER_SECOND = 100;
+
+    private static final int WRITTEN_IN_A_PAIR = 500;
 
     /** Who uses the cluster, and what was measured of it so far. */
     private record User(String how, WarmClients clients, Sum written, Sum read) {
@@ -74,8 +81,9 @@ record SecureBenchmark(int seconds) implements Benchmark {
             user.written.tell(turn, user.how + ", write");
             user.read.tell(turn, user.how + ", read");
         }
+        turn.add("write rate with ACLs, of that without", Unit.PERCENT, 100 * rateWithAcls(cluster, sealed));
         CpuTime before = CpuTime.of(cluster);
-        logIn(cluster, sealed);
+        LogIns.make(LOGINS, cluster, sealed);
         turn.add("a log-in", Unit.CPU_MS, CpuTime.of(cluster).since(before).sum() * 1_000 / LOGINS);
     }
 
@@ -104,6 +112,27 @@ record SecureBenchmark(int seconds) implements Benchmark {
         return users;
     }
 
+    /** The rate of a user who needs ACLs to that of a super user, for whom none is looked at: the median of many pairs. */
+    private double rateWithAcls(ProcessCluster cluster, SealedListener listener) throws Exception {
+        double[] ratios = new double[PAIRS_PER_SECOND * seconds];
+        try (var free = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC);
+                var judged =
+                        new WarmClients(settings(listener, "SASL_PLAINTEXT", SealedListener.inPlain(cluster)), TOPIC)) {
+            for (int i = 0; i < ratios.length; i++) {
+                // Each is first by turns.
+                ratios[i] = i % 2 == 0 ? nanos(free) / nanos(judged) : 1 / (nanos(judged) / nanos(free));
+            }
+        }
+        Arrays.sort(ratios);
+        return ratios[ratios.length / 2];
+    }
+
+    private static double nanos(WarmClients clients) throws Exception {
+        long began = System.nanoTime();
+        clients.write(WRITTEN_IN_A_PAIR, RECORD_BYTES);
+        return (double) (System.nanoTime() - began);
+    }
+
     private static Properties settings(SealedListener listener, String protocol, String bootstrap) {
         Properties settings = listener.clientSettings();
         settings.put("security.protocol", protocol);
@@ -117,16 +146,8 @@ record SecureBenchmark(int seconds) implements Benchmark {
         try (var first = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC)) {
             first.write(READ_IN_A_TURN, RECORD_BYTES);
         }
-        logIn(cluster, listener);
+        LogIns.make(LOGINS_TO_WARM_UP, cluster, listener);
         use(cluster, listener);
-    }
-
-    private static void logIn(ProcessCluster cluster, SealedListener listener) throws Exception {
-        Properties settings = settings(listener, "SASL_SSL", SealedListener.bootstrap(cluster));
-        for (int login = 0; login < LOGINS; login++) {
-            try (Admin admin = Admin.create(settings)) {
-                admin.describeCluster().clusterId().get();
-            }
-        }
+        use(cluster, listener);
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.it;
 
+import io.odradek.it.cluster.RawConnection;
 import java.io.IOException;
 import java.util.List;
 import org.apache.kafka.common.message.ProduceRequestData;

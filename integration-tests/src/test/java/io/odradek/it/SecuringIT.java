@@ -15,6 +15,7 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.RawConnection;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;

@@ -9,6 +9,7 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.RawConnection;
 import io.odradek.it.oracle.TopicReader;
 import java.io.IOException;
 import java.math.BigInteger;

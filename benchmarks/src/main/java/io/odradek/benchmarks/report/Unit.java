@@ -11,6 +11,7 @@ public enum Unit {
     CPU_SECONDS_PER_GB("CPU s per GB", false),
     CPU_SECONDS_PER_MILLION("CPU s per million records", false),
     PERCENT_OF_A_CORE("% of a core", false),
+    PERCENT("%", true),
     RECORDS_PER_SECOND("records/s", true),
     MB_PER_SECOND("MB/s", true);
 

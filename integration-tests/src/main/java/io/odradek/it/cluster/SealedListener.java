@@ -33,7 +33,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * @param keys a folder of {@code odradek-keys.sh}
  */
 public record SealedListener(Path keys) {
-    private static final String USER = "admin";
+    public static final String USER = "admin";
 
     /** Certificates are no secret; Java wants one. */
     private static final String TRUSTED_PASSWORD = "changeit";
@@ -106,7 +106,7 @@ public record SealedListener(Path keys) {
                 new AccessControlEntry("User:" + USER, "*", AclOperation.ALL, AclPermissionType.ALLOW));
     }
 
-    private String password() {
+    public String password() {
         try {
             return PASSWORD.matcher(Files.readString(keys.resolve("users")))
                     .results()
@@ -121,13 +121,8 @@ public record SealedListener(Path keys) {
     /** The same for programs of any language: who logs in, and whom they trust, as PEM and for Java. */
     public Map<String, String> environment() {
         Path trusted = keys.resolve("trusted.p12");
-        try (var pem = Files.newInputStream(keys.resolve("signer.pem"));
-                var out = Files.newOutputStream(trusted)) {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            store.setCertificateEntry(
-                    "signer", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-            store.store(out, TRUSTED_PASSWORD.toCharArray());
+        try (var out = Files.newOutputStream(trusted)) {
+            signer().store(out, TRUSTED_PASSWORD.toCharArray());
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
@@ -140,6 +135,17 @@ public record SealedListener(Path keys) {
                 keys.resolve("signer.pem").toString(),
                 "MATRIX_TRUSTED",
                 trusted.toString());
+    }
+
+    /** Whom clients trust. */
+    public KeyStore signer() throws IOException, GeneralSecurityException {
+        try (var pem = Files.newInputStream(keys.resolve("signer.pem"))) {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            store.setCertificateEntry(
+                    "signer", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            return store;
+        }
     }
 
     /** The settings of Java clients: a file for {@code --command-config}. */

@@ -1,7 +1,7 @@
 package io.odradek.it.released;
 
-import io.odradek.it.RawConnection;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.RawConnection;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

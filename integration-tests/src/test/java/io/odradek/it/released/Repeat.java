@@ -2,9 +2,9 @@ package io.odradek.it.released;
 
 import static java.util.Objects.requireNonNull;
 
-import io.odradek.it.RawConnection;
 import io.odradek.it.RawProducer;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.RawConnection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -5,11 +5,11 @@ import static org.apache.kafka.common.resource.ResourceType.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.LogTails;
-import io.odradek.it.RawConnection;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.RawConnection;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

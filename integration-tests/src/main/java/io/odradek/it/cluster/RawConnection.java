@@ -1,4 +1,4 @@
-package io.odradek.it;
+package io.odradek.it.cluster;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -21,7 +21,12 @@ public final class RawConnection implements AutoCloseable {
     private int correlation;
 
     public RawConnection(int port) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    /** Takes over one that is connected. */
+    public RawConnection(Socket socket) throws IOException {
+        this.socket = socket;
         socket.setSoTimeout(TIMEOUT_MS);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
