@@ -88,7 +88,7 @@ final class Draft {
         return movesLeft <= 0;
     }
 
-    /** Whether there is room, and the partition is spread over racks no worse than before. */
+    /** Whether there is room outside cordons, and the partition is spread over racks no worse than before. */
     boolean allows(int partition, int from, int to) {
         int crowding = 0;
         for (int other : replicas[partition]) {
@@ -99,7 +99,15 @@ final class Draft {
                 crowding += (racks[other] == racks[to] ? 1 : 0) - (racks[other] == racks[from] ? 1 : 0);
             }
         }
-        return crowding <= 0 && room[to] > added(partition, to);
+        return crowding <= 0 && room[to] > added(partition, to) && !isCordoned(partition, to);
+    }
+
+    /** A replica that came back to such a broker would never have left, and so stay in its cordoned directory. */
+    boolean isCordoned(int partition, int broker) {
+        return position(original[partition], broker) >= 0
+                && brokers.get(broker).directories().stream()
+                        .anyMatch(d ->
+                                d.toDrain().contains(partitions.get(partition).id()));
     }
 
     void move(int partition, int from, int to) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Empties cordoned directories (KIP-1066): into the broker's other directories while they have room, else to other brokers. */
 final class Drain {
@@ -71,6 +72,26 @@ final class Drain {
     }
 
     List<String> notes() {
+        return Stream.concat(withoutHome().stream(), pinned().stream()).toList();
+    }
+
+    private List<String> pinned() {
+        Map<Integer, Integer> left = new TreeMap<>();
+        for (int p = 0; p < draft.partitions.size(); p++) {
+            for (int broker : draft.replicas(p)) {
+                if (broker != Draft.AWAY && draft.isPinned(p) && draft.isCordoned(p, broker)) {
+                    left.merge(draft.brokers.get(broker).id(), 1, Integer::sum);
+                }
+            }
+        }
+        return left.entrySet().stream()
+                .map(e ->
+                        "%d replicas stay in cordoned directories of broker %d, for their partitions are not in sync, are being moved or are not among the chosen topics: plan again before you remove that disk."
+                                .formatted(e.getValue(), e.getKey()))
+                .toList();
+    }
+
+    private List<String> withoutHome() {
         Map<Integer, Integer> left = new TreeMap<>();
         homeless.stream()
                 .filter(this::stays)

@@ -235,4 +235,22 @@ final class PlannerTest {
                 "PlannerTest: %d moves in %d ms%n", plan.moves().size(), (System.nanoTime() - begun) / 1_000_000);
         assertEven(80, after(before, plan));
     }
+
+    @Test
+    void whatIsDrainedDoesNotComeBackToEvenOut() {
+        var before = IntStream.range(0, 20)
+                .mapToObj(i -> partition(i, 100 * MIB, 0, List.of(i % 2)))
+                .toList();
+        var tight = new Broker(0, "", List.of(cordoned(0, before), new Broker.Directory("/new", MIB, false, Set.of())));
+        Plan plan = plan(List.of(tight, broker(1, "", PLENTY)), before);
+        assertEquals(0, plan.effects().getFirst().after().replicas());
+    }
+
+    @Test
+    void aPinnedReplicaInACordonedDirectoryIsToldOf() {
+        var pinned = List.of(new Partition(new TopicPartition("t", 0), List.of(0), 0, MIB, 0, true));
+        Plan plan = plan(List.of(new Broker(0, "", List.of(cordoned(0, pinned))), broker(1, "", PLENTY)), pinned);
+        assertTrue(plan.isEmpty());
+        assertTrue(plan.notes().toString().contains("stay in cordoned directories of broker 0"));
+    }
 }
