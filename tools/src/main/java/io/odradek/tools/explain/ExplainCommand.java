@@ -212,7 +212,7 @@ public final class ExplainCommand extends Tool {
                 connection.commandConfig().map(Path::toString).orElse(null));
         Admin admin = Admin.create(settings);
         try {
-            return question.apply(new Explainer(admin, timing, bootstrap.told(), commands));
+            return question.apply(new Explainer(admin, timing, bootstrap.told(), _ -> commands));
         } finally {
             // Calls that a frozen broker still owes are not waited for.
             admin.close(Duration.ofMillis(100));

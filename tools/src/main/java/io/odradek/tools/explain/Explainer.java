@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
@@ -26,14 +27,20 @@ public final class Explainer {
     private final Admin admin;
     private final Timing timing;
     private final List<Node> told;
-    private final @Nullable Commands commands;
+    private final Function<String, Commands> commands;
 
     /** Its commands are for the folder of the distribution, and name a broker that answered. The caller closes the client. */
     public Explainer(Admin admin) {
-        this(admin, Timing.DEFAULT, List.of(), null);
+        this(admin, null);
     }
 
-    Explainer(Admin admin, Timing timing, List<Node> told, @Nullable Commands commands) {
+    /** @param commandConfig the file that its commands name after {@code --command-config}, if they need one */
+    public Explainer(Admin admin, @Nullable String commandConfig) {
+        this(admin, Timing.DEFAULT, List.of(), entrance -> new Commands("bin", entrance, commandConfig));
+    }
+
+    /** @param commands for the address of a broker that answered */
+    Explainer(Admin admin, Timing timing, List<Node> told, Function<String, Commands> commands) {
         this.admin = admin;
         this.timing = timing;
         this.told = List.copyOf(told);
@@ -94,9 +101,7 @@ public final class Explainer {
     private Explanation answer(String question, BiFunction<Survey, Commands, List<Finding>> findings) {
         Survey survey = new Survey(admin, timing, told);
         Optional<Address> entrance = survey.entrance();
-        Commands next = commands != null
-                ? commands
-                : new Commands("bin", entrance.map(Address::toString).orElse("HOST:PORT"), null);
+        Commands next = commands.apply(entrance.map(Address::toString).orElse("HOST:PORT"));
         return Explanation.of(
                 question,
                 entrance.isPresent() ? findings.apply(survey, next) : new Answers(survey.nodes(), next).unreachable());

@@ -5,6 +5,7 @@ import io.odradek.tools.explain.facts.Group;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
@@ -30,7 +31,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     }
 
     private List<Finding> findings() {
-        if (before.rebalancing() && now.rebalancing()) {
+        if (before.rebalancing() && now.rebalancing() && !handsOver()) {
             return List.of(rebalancing());
         }
         List<TopicPartition> known = now.committed().keySet().stream()
@@ -47,8 +48,13 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 known.stream().filter(one -> !isOutside(one) && stands(one)).toList();
         List<TopicPartition> unowned =
                 standing.stream().filter(one -> now.owner(one).isEmpty()).toList();
-        List<TopicPartition> owned =
-                standing.stream().filter(one -> now.owner(one).isPresent()).toList();
+        List<TopicPartition> owned = standing.stream().filter(this::keepsOwner).toList();
+        List<TopicPartition> taken = standing.stream()
+                .filter(one -> now.owner(one).isPresent() && !keepsOwner(one))
+                .toList();
+        if (!taken.isEmpty()) {
+            findings.add(justTaken(taken));
+        }
         if (!unowned.isEmpty() && !now.rebalancing()) {
             findings.add(unread(unowned));
         }
@@ -65,6 +71,27 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
             findings.add(state(known));
         }
         return findings;
+    }
+
+    private boolean hasSameMembers() {
+        return before.members().stream()
+                .map(Group.Member::id)
+                .toList()
+                .equals(now.members().stream().map(Group.Member::id).toList());
+    }
+
+    /** A sound rebalance of KIP-848 takes two heartbeats, which is longer than the samples are apart. */
+    private boolean handsOver() {
+        return hasSameMembers()
+                && !before.members().equals(now.members())
+                && now.members().stream()
+                        .noneMatch(
+                                member -> member.revoking() && before.members().contains(member));
+    }
+
+    private boolean keepsOwner(TopicPartition partition) {
+        Optional<String> owner = now.owner(partition).map(Group.Member::id);
+        return owner.isPresent() && owner.equals(before.owner(partition).map(Group.Member::id));
     }
 
     private long offset(TopicPartition partition) {
@@ -115,13 +142,10 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     private Finding rebalancing() {
         List<Group.Member> holding =
                 now.members().stream().filter(Group.Member::revoking).toList();
-        boolean sameMembers = before.members().stream()
-                .map(Group.Member::id)
-                .toList()
-                .equals(now.members().stream().map(Group.Member::id).toList());
+
         String opening = "Group %s was rebalancing in both samples, %s apart.".formatted(now.id(), window());
         String members = commands.of("consumer-groups", "--describe --members --verbose --group ?", now.id());
-        if (!sameMembers) {
+        if (!hasSameMembers()) {
             return Finding.warning(
                     "members-changing",
                     "%s Members come and go: it had %d, and now has %s."
@@ -139,6 +163,15 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                                         : "Partitions have not been given up by " + Words.some(holding) + "."),
                 "Find the member that is busy or blocked (a thread dump shows it), and restart it.",
                 members);
+    }
+
+    private Finding justTaken(List<TopicPartition> partitions) {
+        return Finding.warning(
+                "members-changing",
+                "Group %s committed nothing on %s for %s, with a lag of %s, but the reader there is new and may not have had the time."
+                        .formatted(now.id(), Words.partitions(partitions), window(), lag(partitions)),
+                "Ask again. If the reader is new each time, its log tells why it ends; the record it stands at may be the reason:",
+                show(partitions.getFirst()));
     }
 
     private Finding outOfRange(List<TopicPartition> partitions) {
@@ -265,7 +298,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 .formatted(
                         now.id(),
                         Words.count(now.members().size(), "member"),
-                        now.rebalancing() ? " and has begun to rebalance" : "");
+                        now.rebalancing() ? " and is rebalancing" : "");
         if (!now.members().isEmpty()
                 && !now.rebalancing()
                 && now.members().stream().allMatch(member -> member.assigned().isEmpty())) {

@@ -2,11 +2,11 @@ package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.Facts;
 import io.odradek.tools.explain.facts.Quorum;
+import io.odradek.tools.partitions.Stopping;
 import java.util.List;
 
 /** Whether the controllers have a majority, and how much of one. Pure. */
 record QuorumRules(Facts facts, Commands commands) {
-    private static final long BEHIND_MS_MIN = 1_800;
 
     List<Finding> findings() {
         return switch (facts.quorum()) {
@@ -16,10 +16,17 @@ record QuorumRules(Facts facts, Commands commands) {
         };
     }
 
-    /** The voters that cannot be counted on. */
-    List<Integer> away(Quorum.Led quorum) {
-        long limitMs =
-                Math.max(BEHIND_MS_MIN, facts.brokerSettings().number("controller.quorum.election.timeout.ms", 0));
+    /** With a long election timeout voters are asked seldom, and a short silence is no reason for a warning. */
+    private List<Integer> away(Quorum.Led quorum) {
+        return behind(
+                quorum,
+                Math.max(
+                        Stopping.VOTER_BEHIND_MS_MAX,
+                        facts.brokerSettings().number("controller.quorum.election.timeout.ms", 0)));
+    }
+
+    static List<Integer> behind(Quorum.Led quorum, long limitMs) {
+
         return quorum.voters().stream()
                 .filter(voter -> voter.id() != quorum.leader() && voter.behindMs() > limitMs)
                 .map(Quorum.Voter::id)

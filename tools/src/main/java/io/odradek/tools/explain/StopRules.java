@@ -4,6 +4,8 @@ import io.odradek.tools.explain.facts.Broker;
 import io.odradek.tools.explain.facts.Facts;
 import io.odradek.tools.explain.facts.Partition;
 import io.odradek.tools.explain.facts.Quorum;
+import io.odradek.tools.partitions.Stopping;
+import io.odradek.tools.partitions.Stopping.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,33 +63,43 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
         return findings;
     }
 
+    private List<Integer> inSync(Partition partition) {
+        // One that stops counts although it was away when brokers were listed: the ISR was read later.
+        return partition.isr().stream()
+                .filter(id -> nodes.contains(id) || !facts.isAway(id))
+                .toList();
+    }
+
     private long left(Partition partition) {
-        return partition.isr().stream().filter(id -> !nodes.contains(id)).count();
+        return new Stopping(nodes).left(inSync(partition));
     }
 
     private Fate fate(Partition partition) {
-        long left = left(partition);
-        if (left == partition.isr().size() || left >= facts.minIsr(partition)) {
-            return Fate.UNHARMED;
-        }
-        if (left == 0) {
-            return partition.replicas().size() == 1 ? Fate.ONLY_REPLICA : Fate.OFFLINE;
-        }
-        boolean needsAll = facts.minIsr(partition) == partition.replicas().size();
-        return needsAll && partition.outOfSync().isEmpty() ? Fate.ALL_NEEDED : Fate.READ_ONLY;
+        return switch (new Stopping(nodes)
+                .ofPartition(partition.replicas(), inSync(partition), facts.minIsr(partition))) {
+            case SAFE -> Fate.UNHARMED;
+            case NO_REDUNDANCY -> left(partition) == 0 ? Fate.ONLY_REPLICA : Fate.ALL_NEEDED;
+            case UNSAFE -> left(partition) == 0 ? Fate.OFFLINE : Fate.READ_ONLY;
+        };
     }
 
     private Optional<Finding> finding(Fate fate, List<Partition> partitions) {
         String names = Words.partitions(partitions);
         Partition first = partitions.getFirst();
-        String wait = remedy(partitions.stream().flatMap(one -> one.outOfSync().stream()));
+        String wait = remedy(partitions.stream()
+                .flatMap(
+                        one -> one.replicas().stream().filter(id -> !inSync(one).contains(id))));
         return switch (fate) {
             case UNHARMED -> Optional.empty();
             case OFFLINE ->
                 Optional.of(Finding.problem(
                         "would-lose-leader",
-                        "Not safe: %s would have no in-sync replica left, so reads and writes would fail."
-                                .formatted(names),
+                        "Not safe: %s would have no in-sync replica left, so reads and writes would fail%s."
+                                .formatted(
+                                        names,
+                                        partitions.stream().anyMatch(this::electsUncleanly)
+                                                ? ", or unclean.leader.election.enable would let a replica lead that LACKS records"
+                                                : ""),
                         wait,
                         commands.explain("")));
             case READ_ONLY ->
@@ -113,6 +125,10 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
         };
     }
 
+    private boolean electsUncleanly(Partition partition) {
+        return facts.settings(partition).text("unclean.leader.election.enable").equalsIgnoreCase("true");
+    }
+
     private String remedy(Stream<Integer> missing) {
         List<Integer> others =
                 missing.distinct().filter(id -> !nodes.contains(id)).toList();
@@ -122,20 +138,24 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
     }
 
     private Optional<Finding> majority(Quorum.Led quorum) {
-        List<Integer> away = new QuorumRules(facts, commands).away(quorum);
+        List<Integer> away = QuorumRules.behind(quorum, Stopping.VOTER_BEHIND_MS_MAX);
         List<Integer> present = quorum.voters().stream()
                 .map(Quorum.Voter::id)
                 .filter(id -> !away.contains(id))
                 .toList();
-        long left = present.stream().filter(id -> !nodes.contains(id)).count();
-        if (left >= quorum.majority() || left == present.size()) {
+        var stopping = new Stopping(nodes);
+        Verdict verdict = stopping.ofQuorum(quorum.voters().size(), present);
+        if (verdict == Verdict.SAFE) {
             return Optional.empty();
         }
         String effect =
                 "quorum would have %d of %s and needs %d, so no leader could be elected and no metadata changed."
-                        .formatted(left, Words.count(quorum.voters().size(), "voter"), quorum.majority());
+                        .formatted(
+                                stopping.left(present),
+                                Words.count(quorum.voters().size(), "voter"),
+                                quorum.majority());
         return Optional.of(
-                quorum.majority() == quorum.voters().size()
+                verdict == Verdict.NO_REDUNDANCY
                         ? Finding.warning(
                                 "no-redundancy",
                                 "The " + effect,

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -103,6 +104,30 @@ record Lookout(Admin admin) {
         } catch (RetriableException _) {
             return false;
         }
+    }
+
+    /** What is not known is not safe: what must be cleared up before the snapshot may be trusted about this node. */
+    Optional<String> doubt(Snapshot now, Member node) {
+        if (!now.isUp(node)) {
+            return Optional.empty();
+        }
+        return now.serving().stream()
+                .filter(id -> id != node.id() && !answers(id))
+                .findFirst()
+                .map(id -> "broker %d to answer or be fenced".formatted(id))
+                .or(() -> Snapshot.some(node.broker() ? hidden(now, node.id()) : List.of())
+                        .map(which -> "the right to describe %s, which it holds".formatted(which)));
+    }
+
+    /** Brokers list only the topics that a user may describe, without a word; their log directories show all. */
+    private List<TopicPartition> hidden(Snapshot now, int broker) {
+        return Replies.of(admin.describeLogDirs(List.of(broker)).allDescriptions())
+                .getOrDefault(broker, Map.of())
+                .values()
+                .stream()
+                .flatMap(directory -> directory.replicaInfos().keySet().stream())
+                .filter(partition -> !now.partitions().containsKey(partition))
+                .toList();
     }
 
     void electPreferred(List<TopicPartition> partitions) {

@@ -32,7 +32,8 @@ final class NodeRestart {
             wentDown = !now.isUp(node);
             wasActive = now.activeController() == node.id();
             return now.obstacle(node)
-                    .or(() -> now.downtime(node).filter(_ -> !downtimeAllowed).map(why -> "more replicas, for " + why));
+                    .or(() -> now.downtime(node).filter(_ -> !downtimeAllowed).map(why -> "more replicas, for " + why))
+                    .or(() -> lookout.doubt(now, node));
         });
     }
 

@@ -102,7 +102,7 @@ public final class RollingRestartCommand extends Tool {
                 Table.print(
                         out(),
                         List.of("NODE", "HOST", "ROLES", "NOW"),
-                        chosen.stream().map(n -> row(now, n)).toList());
+                        chosen.stream().map(n -> row(lookout, now, n)).toList());
             }
             chosen.forEach(node -> admit(now, node));
             if (!dryRun) {
@@ -149,8 +149,9 @@ public final class RollingRestartCommand extends Tool {
         });
     }
 
-    private static List<String> row(Snapshot now, Member node) {
+    private static List<String> row(Lookout lookout, Snapshot now, Member node) {
         String state = now.obstacle(node)
+                .or(() -> lookout.doubt(now, node))
                 .map(what -> "would wait for " + what)
                 .or(() -> now.downtime(node))
                 .orElse(now.isUp(node) ? "safe to stop" : "down");

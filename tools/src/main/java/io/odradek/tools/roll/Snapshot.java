@@ -1,6 +1,8 @@
 package io.odradek.tools.roll;
 
 import io.odradek.tools.partitions.Placement;
+import io.odradek.tools.partitions.Stopping;
+import io.odradek.tools.partitions.Stopping.Verdict;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -25,16 +27,13 @@ record Snapshot(
         Map<TopicPartition, Placement> partitions,
         Map<String, Integer> minInSync) {
 
-    /** Voters are heard from at least twice a second. */
-    private static final long VOTER_LAG_MS = 2_000;
-
     long controllerNowMs() {
         return caughtUpAtMs.values().stream().mapToLong(at -> at).max().orElse(0);
     }
 
     boolean isInQuorum(int id) {
         long at = caughtUpAtMs.getOrDefault(id, -1L);
-        return id == activeController || (at >= 0 && controllerNowMs() - at <= VOTER_LAG_MS);
+        return id == activeController || (at >= 0 && controllerNowMs() - at <= Stopping.VOTER_BEHIND_MS_MAX);
     }
 
     boolean isUp(Member node) {
@@ -55,29 +54,32 @@ record Snapshot(
         if (!isUp(node)) {
             return Optional.empty();
         }
-        if (node.voter() && caughtUpAtMs.size() < 3) {
+        var stopping = new Stopping(Set.of(node.id()));
+        if (stopping.ofQuorum(caughtUpAtMs.size(), caughtUpAtMs.keySet()) != Verdict.SAFE) {
             return Optional.of("a quorum of %d has no majority without it".formatted(caughtUpAtMs.size()));
         }
-        return some(select((p, at) ->
-                        at.replicas().contains(node.id()) && at.replicas().size() <= needed(p)))
+        return some(select((p, at) -> stopping.ofPartition(at.replicas(), at.replicas(), needed(p)) != Verdict.SAFE))
                 .map(which ->
                         "%s would refuse acks=all, having no more replicas than min.insync.replicas".formatted(which));
     }
 
     /** What must pass before the node may stop. What never has a replica to spare must at least be whole. */
     Optional<String> obstacle(Member node) {
-        int voters = caughtUpAtMs.size();
-        List<Integer> behind = caughtUpAtMs.keySet().stream()
-                .filter(id -> id != node.id() && !isInQuorum(id))
-                .sorted()
-                .toList();
-        if (node.voter() && !behind.isEmpty() && voters - 1 - behind.size() <= voters / 2) {
+        var stopping = new Stopping(Set.of(node.id()));
+        List<Integer> present =
+                caughtUpAtMs.keySet().stream().filter(this::isInQuorum).toList();
+        if (stopping.ofQuorum(caughtUpAtMs.size(), present) == Verdict.UNSAFE) {
+            List<Integer> behind = caughtUpAtMs.keySet().stream()
+                    .filter(id -> !isInQuorum(id))
+                    .sorted()
+                    .toList();
             return Optional.of("controllers %s to catch up, or the quorum would lose its majority".formatted(behind));
         }
-        var thin = select((p, at) -> at.isr().contains(node.id())
-                && serving.contains(node.id())
-                && at.isr().stream().filter(serving::contains).count() - 1
-                        < Math.min(needed(p), at.replicas().size() - 1));
+        var thin = select((p, at) -> stopping.ofPartition(
+                        at.replicas(),
+                        at.isr().stream().filter(serving::contains).toList(),
+                        needed(p))
+                == Verdict.UNSAFE);
         return some(thin)
                 .map(which -> "more replicas of %s to be in sync, or too few would be left for min.insync.replicas"
                         .formatted(which));

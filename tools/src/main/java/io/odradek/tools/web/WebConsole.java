@@ -34,7 +34,7 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
     private final Semaphore places = new Semaphore(Visits.AT_ONCE, true);
 
     /**
-     * @param client settings of an Apache client for this cluster
+     * @param client settings of an Apache client for this cluster; read for each request, for a controller keeps {@code bootstrap.servers} up to date in it
      * @param options {@code node.id}; {@code sign.in}, which only {@code false} turns off; {@code sasl.mechanisms}, with commas
      */
     public WebConsole(Map<String, String> client, Map<String, String> options) {
@@ -43,7 +43,7 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
 
     /** @param clockMs by which sessions and failed sign-ins age */
     public WebConsole(Map<String, String> client, Map<String, String> options, LongSupplier clockMs) {
-        this.client = Map.copyOf(client);
+        this.client = client;
         this.node = options.getOrDefault("node.id", "");
         this.signIn = "false".equals(options.get("sign.in"))
                 ? null
@@ -98,7 +98,7 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
             signIn.leave(exchange);
             Exchanges.json(exchange, 200, Map.of());
         } else {
-            answer(exchange, signIn == null ? client : signIn.client(exchange), routes.find(request));
+            answer(exchange, signIn == null ? Map.copyOf(client) : signIn.client(exchange), routes.find(request));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
@@ -57,5 +58,38 @@ final class ChangeRulesTest {
                 .config(ofAllBrokers("ssl.key.password", "swordfish"))
                 .toString();
         assertTrue(said.contains("config-accepted") && !said.contains("swordfish"), said);
+    }
+
+    private String changing(String key, String from, String to) {
+        sketch.topics.put("t", new Settings(Map.of(Change.TOPIC_KEYS.getOrDefault(key, key), from), Set.of()));
+        return Sketch.alarms(sketch.answers().config(ofAllBrokers(key, to)));
+    }
+
+    @Test
+    void onlyAllowingUncleanElectionsMayLoseRecords() {
+        sketch.partition("t", 1, List.of(1, 2), 1, 2);
+        assertEquals("may-lose-records", changing("unclean.leader.election.enable", "false", "TRUE"));
+        assertEquals("", changing("unclean.leader.election.enable", "true", "true"));
+        assertEquals("", changing("unclean.leader.election.enable", "true", "false"));
+    }
+
+    @Test
+    void onlyALowerLimitMayRefuseBatches() {
+        sketch.partition("t", 1, List.of(1), 1);
+        assertEquals("may-refuse-batches", changing("message.max.bytes", "1000", "999"));
+        assertEquals("", changing("message.max.bytes", "1000", "1000"));
+    }
+
+    @Test
+    void aKeyWithoutEffectIsWorthNoRestart() {
+        Function<String, String> readOnly = meaning -> Sketch.alarms(sketch.answers()
+                .config(new Change(
+                        new ConfigResource(ConfigResource.Type.BROKER, "1"),
+                        Map.of("k", "2"),
+                        Map.of("k", new Change.Key("1", true, false, meaning)),
+                        false,
+                        "it is read at the start")));
+        assertEquals("no-effect config-refused!", readOnly.apply("No effect: there is no such queue."));
+        assertEquals("needs-restart!", readOnly.apply("The length of a queue."));
     }
 }

@@ -97,4 +97,14 @@ final class ClusterRulesTest {
         sketch.broker(3, false, Reach.ANSWERS, Map.of("advertised.listeners", "INSIDE://[::1]:1"));
         assertEquals("listener-wrong", Sketch.alarms(sketch.answers().addresses(probed)));
     }
+
+    @Test
+    void aReplicaThatAReassignmentAddsIsNoSlowFollower() {
+        TopicPartition id = sketch.partition("t", 1, ALL, 1, 2);
+        assertEquals("follower-slow", alarms());
+        sketch.quorum = new Quorum.Led(1, List.of(new Quorum.Voter(1, 0)), Map.of(id, List.of(3)));
+        assertEquals("reassignment-running", alarms());
+        sketch.broker(3, true, Reach.REFUSED, Map.of());
+        assertEquals("broker-down! reassignment-blocked", alarms());
+    }
 }

@@ -86,4 +86,54 @@ final class GroupRulesTest {
                 "no-coordinator! broker-down! no-leader!",
                 Sketch.alarms(sketch.answers().group("g")));
     }
+
+    private static Group.Member member(String id, boolean revoking, TopicPartition... assigned) {
+        return new Group.Member(id, "worker", "host", Set.of(assigned), revoking);
+    }
+
+    /** The log ends at 50. */
+    private Sample of(boolean rebalancing, Map<TopicPartition, Long> committed, Group.Member... members) {
+        var ends = Map.of(partition, 50L);
+        return new Sample(
+                0,
+                Map.of(),
+                ends,
+                ends,
+                Map.of("g", new Group("g", rebalancing, List.of(members), committed)),
+                Map.of());
+    }
+
+    @Test
+    void aRebalanceIsStuckOnlyWhileNothingChanges() {
+        var read = Map.of(partition, 50L);
+        Sample holding = of(true, read, member("a", true, partition), member("b", false));
+        assertEquals(List.of("rebalance-stuck!", "rebalance-stuck!"), alarms(holding, holding, 50));
+        Sample others = of(true, read, member("a", true, partition), member("c", false));
+        assertEquals(List.of("members-changing", "members-changing"), alarms(holding, others, 50));
+        Sample givenUp = of(true, read, member("a", false), member("b", false));
+        assertEquals(List.of("", ""), alarms(holding, givenUp, 50));
+    }
+
+    @Test
+    void aReaderThatHasJustBegunIsNotToldToSkipARecord() {
+        assertEquals(
+                List.of("members-changing", "members-changing"),
+                alarms(of(true, Map.of(partition, 10L), member("m", false)), sample(10, 50, 50), 50));
+    }
+
+    @Test
+    void aPartitionThatNoMemberHasMattersWhileItHasUnreadRecords() {
+        Group.Member elsewhere = member("m", false, new TopicPartition("other", 0));
+        Sample behind = of(false, Map.of(partition, 10L), elsewhere);
+        assertEquals(List.of("", "partitions-unassigned"), alarms(behind, behind, 50));
+        Sample done = of(false, Map.of(partition, 50L), elsewhere);
+        assertEquals(List.of("", ""), alarms(done, done, 50));
+    }
+
+    @Test
+    void aGroupHasNeverCommittedUntilItDoes() {
+        Sample silent = of(false, Map.of(), member("m", false, partition));
+        assertEquals(List.of("", "never-committed"), alarms(silent, silent, 50));
+        assertEquals(List.of("", ""), alarms(silent, sample(10, 50, 50), 50));
+    }
 }

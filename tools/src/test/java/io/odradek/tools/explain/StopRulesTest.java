@@ -1,10 +1,12 @@
 package io.odradek.tools.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.tools.explain.facts.Gap;
 import io.odradek.tools.explain.facts.Quorum;
 import io.odradek.tools.explain.facts.Reach;
+import io.odradek.tools.explain.facts.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,5 +65,33 @@ final class StopRulesTest {
         sketch.gaps.clear();
         sketch.quorum = new Quorum.Silent();
         assertEquals("safety-unknown! quorum-lost!", stop(3));
+    }
+
+    @Test
+    void aFencedBrokerThatIsStillInTheIsrIsNotCountedOn() {
+        sketch.partition("t", 2, List.of(1, 2, 3), 1, 2, 3);
+        sketch.broker(3, true, Reach.REFUSED, Map.of());
+        assertEquals("would-block-writes!", stop(1));
+    }
+
+    @Test
+    void aLongElectionTimeoutHidesNoSilentVoter() {
+        sketch.broker(1, false, Reach.ANSWERS, Map.of("controller.quorum.election.timeout.ms", "10000"));
+        sketch.quorum = Sketch.voters(0, 0, 2_200);
+        assertEquals("would-lose-quorum!", stop(2));
+    }
+
+    @Test
+    void allReplicasMayNotStopThoughWritesNeedEach() {
+        sketch.quorum = Sketch.voters(0);
+        sketch.partition("strict", 2, List.of(2, 3), 2, 3);
+        assertEquals("would-lose-leader!", stop(2, 3));
+    }
+
+    @Test
+    void anUncleanElectionIsForetold() {
+        sketch.partition("t", 1, List.of(1, 2), 1);
+        sketch.topics.put("t", new Settings(Map.of("unclean.leader.election.enable", "true"), Set.of()));
+        assertTrue(sketch.answers().stop(Set.of(1)).getFirst().text().contains("LACKS records"));
     }
 }

@@ -12,6 +12,7 @@ import io.odradek.tools.explain.facts.Reach;
 import io.odradek.tools.explain.facts.Sample;
 import io.odradek.tools.explain.facts.Settings;
 import io.odradek.tools.explain.facts.Transaction;
+import io.odradek.tools.partitions.Stopping;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -36,6 +37,9 @@ import org.apache.kafka.common.utils.Utils;
  * Whoever has not answered once is not waited for again.
  */
 public final class Survey {
+    /** By which a silence is watched for longer than it takes to count. */
+    private static final long MARGIN_MS = 200;
+
     private final Admin admin;
     private final Timing timing;
     private final Asking asking;
@@ -119,7 +123,7 @@ public final class Survey {
 
     public Facts stop(Set<Integer> stopping) {
         // A controller that has just ended is known only by its silence.
-        Waiting.sleepUntil(Waiting.nowMs() + Timing.DEFAULT.window().toMillis());
+        Waiting.sleepUntil(Waiting.nowMs() + Stopping.VOTER_BEHIND_MS_MAX + MARGIN_MS);
         List<Partition> partitions = everyPartition().stream()
                 .filter(one -> !Collections.disjoint(one.replicas(), stopping))
                 .toList();

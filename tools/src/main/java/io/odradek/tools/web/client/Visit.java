@@ -25,6 +25,13 @@ public final class Visit {
         this.survey = new Survey(links, sampling);
     }
 
+    /** Whether a client needs more than an address to get in. */
+    public boolean isSecured() {
+        return !client.getOrDefault(AdminClientConfig.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT")
+                .strip()
+                .equalsIgnoreCase("PLAINTEXT");
+    }
+
     public Links links() {
         return links;
     }

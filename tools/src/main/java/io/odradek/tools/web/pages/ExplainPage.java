@@ -27,6 +27,9 @@ public final class ExplainPage {
         CONFIG
     }
 
+    /** The console's own settings are in no file that its reader could use. */
+    private static final String READERS_FILE = "client.properties";
+
     private final Semaphore turn = new Semaphore(1, true);
 
     public Object answer(Visit visit, Params params) throws InterruptedException {
@@ -34,8 +37,9 @@ public final class ExplainPage {
             throw Refusal.busy();
         }
         try {
-            return requireNonNull(
-                    Json.parse(ask(new Explainer(visit.admin()), params).json()));
+            return requireNonNull(Json.parse(
+                    ask(new Explainer(visit.admin(), visit.isSecured() ? READERS_FILE : null), params)
+                            .json()));
         } finally {
             turn.release();
         }

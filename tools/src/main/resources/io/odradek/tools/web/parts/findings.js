@@ -7,13 +7,16 @@ const SEVERITIES = { ok: ['success', 'OK'], warning: ['warning', 'Warning'], pro
 /** A sentence begins with a capital; all else is a command. */
 const step = (text) => (/^[A-Z][a-z ]/.test(text) ? html`<p class="mt-2 fw-medium">${text}</p>` : html`<pre>${text}</pre>`);
 
+const fileNote = (next) => next.some((text) => text.includes(' --command-config '))
+  && html`<p class="small text-body-secondary"><code>client.properties</code> stands for a file with your TLS and SASL settings.</p>`;
+
 export const Findings = ({ answer }) => html`
   <section class="card">
     <div class="bar"><h2>${answer.question}</h2></div>
     ${answer.findings.map(({ severity, text, next }) => html`
       <div class="finding">
         <div>${badge(...SEVERITIES[severity])}</div>
-        <div><p>${text}</p>${next.map(step)}</div>
+        <div><p>${text}</p>${next.map(step)}${fileNote(next)}</div>
       </div>`)}
   </section>`;
 
