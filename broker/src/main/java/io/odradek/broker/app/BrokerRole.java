@@ -35,7 +35,6 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -246,8 +245,8 @@ final class BrokerRole implements AutoCloseable {
                                 .map(SaslMechanism::name)
                                 .toList()))
                 .toList();
-        Map<String, String> given = config.get(file).isEmpty() ? Map.of() : Arguments.read(Path.of(config.get(file)));
-        return OwnClient.of(config, plan.interBrokerListener(), doors, given, wantsPassword);
+
+        return OwnClient.of(config, plan.interBrokerListener(), doors, HostedTools.given(config, file), wantsPassword);
     }
 
     /** The heartbeats of the event loops. */

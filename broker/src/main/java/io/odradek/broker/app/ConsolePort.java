@@ -8,6 +8,7 @@ import io.odradek.broker.config.OwnClient;
 import io.odradek.broker.config.TlsPlan;
 import io.odradek.broker.http.HttpPort;
 import io.odradek.broker.tls.WebTls;
+import io.odradek.controller.ControllerNode;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.controller.image.config.HostPort;
 import io.odradek.controller.image.config.OperationKeys;
@@ -15,6 +16,7 @@ import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,24 +30,23 @@ final class ConsolePort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsolePort.class);
     private static final Pattern ADDRESS = Pattern.compile("(?i)(?:http(s)?://)?(.*?)/?", Pattern.DOTALL);
 
-    private final HostedTools tools;
-    private final OwnClient client;
-    private final int nodeId;
+    private final ConsoleGate gate;
     private final HttpPort port;
-    private @Nullable HttpHandler console;
 
-    private ConsolePort(HostedTools tools, OwnClient client, int nodeId, HostPort at, @Nullable SSLContext tls)
-            throws IOException {
-        this.tools = tools;
-        this.client = client;
-        this.nodeId = nodeId;
+    private ConsolePort(ConsoleGate gate, HostPort at, @Nullable SSLContext tls) throws IOException {
+        this.gate = gate;
         this.port = HttpPort.open(
                 at, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
     }
 
-    /** Empty where none is wanted or can be had: a broker serves its clients without one, too. */
+    /** Empty where none is wanted or can be had: a node does its work without one, too. */
     static Optional<ConsolePort> open(
-            BrokerConfig config, NodePlan plan, BrokerRole broker, HostedTools tools, Disk disk) {
+            BrokerConfig config,
+            NodePlan plan,
+            @Nullable BrokerRole broker,
+            @Nullable ControllerNode controller,
+            HostedTools tools,
+            Disk disk) {
         Matcher address = ADDRESS.matcher(config.get(OperationKeys.CONSOLE_LISTENER));
         if (!address.matches() || address.group().isEmpty()) {
             return Optional.empty();
@@ -54,10 +55,13 @@ final class ConsolePort implements AutoCloseable {
             HostPort named = HostPort.parse(address.group(2));
             // Looked up once: what is judged is what is bound.
             InetAddress host = InetAddress.getByName(named.host().isEmpty() ? "0.0.0.0" : named.host());
-            OwnClient client = broker.ownClient(OperationKeys.CONSOLE_CLIENT, true);
-            if (!host.isLoopbackAddress() && !client.needsPassword()) {
-                throw new StartupException(
-                        "it would be open to strangers. Name a loopback address, or have users sign in: by a listener that speaks SCRAM or PLAIN, and no sasl.jaas.config in console.client.config.");
+            ConsoleGate.Way way;
+            if (broker == null) {
+                way = new RegisteredBrokers(config, Objects.requireNonNull(controller));
+            } else {
+                OwnClient client = broker.ownClient(OperationKeys.CONSOLE_CLIENT, true);
+                ConsoleGate.refuseStrangers(host.isLoopbackAddress(), client);
+                way = () -> Optional.of(client);
             }
             SSLContext tls = address.group(1) == null ? null : WebTls.open(new TlsPlan(config, plan).console(), disk);
             if (tls == null && !host.isLoopbackAddress()) {
@@ -66,7 +70,9 @@ final class ConsolePort implements AutoCloseable {
                         named);
             }
             var opened = new ConsolePort(
-                    tools, client, plan.nodeId(), new HostPort(host.getHostAddress(), named.port()), tls);
+                    new ConsoleGate(way, host.isLoopbackAddress(), loader(tools, plan.nodeId())),
+                    new HostPort(host.getHostAddress(), named.port()),
+                    tls);
             LOG.info(
                     "The console is at {}://{}/",
                     tls == null ? "http" : "https",
@@ -79,35 +85,30 @@ final class ConsolePort implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        HttpHandler loaded;
+        HttpHandler console;
         try {
-            loaded = console();
+            console = gate.console();
         } catch (IOException e) {
             HttpPort.answer(exchange, 503, "The console cannot start: " + e.getMessage() + "\n");
             return;
         }
-        loaded.handle(exchange);
+        console.handle(exchange);
     }
 
-    private synchronized HttpHandler console() throws IOException {
-        if (console == null) {
-            console = tools.create(
-                    "web.WebConsole",
-                    HttpHandler.class,
-                    client.settings(),
-                    Map.of(
-                            "node.id", String.valueOf(nodeId),
-                            "sign.in", String.valueOf(client.needsPassword()),
-                            "sasl.mechanisms", String.join(",", client.mechanisms())));
-        }
-        return console;
+    private static ConsoleGate.Loader loader(HostedTools tools, int nodeId) {
+        return (client, settings) -> tools.create(
+                "web.WebConsole",
+                HttpHandler.class,
+                settings,
+                Map.of(
+                        "node.id", String.valueOf(nodeId),
+                        "sign.in", String.valueOf(client.needsPassword()),
+                        "sasl.mechanisms", String.join(",", client.mechanisms())));
     }
 
     @Override
     public void close() {
         port.close();
-        synchronized (this) {
-            HostedTools.close(console);
-        }
+        gate.close();
     }
 }

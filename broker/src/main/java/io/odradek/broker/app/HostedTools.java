@@ -1,5 +1,7 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -43,6 +45,11 @@ final class HostedTools {
         } catch (ReflectiveOperationException | LinkageError e) {
             throw new IOException("libs/ of the distribution is not whole (%s): unpack it anew.".formatted(e), e);
         }
+    }
+
+    /** The operator's client settings, from the file that this key names. */
+    static Map<String, String> given(BrokerConfig config, ConfigKey<String> file) throws StartupException {
+        return config.get(file).isEmpty() ? Map.of() : Arguments.read(Path.of(config.get(file)));
     }
 
     /** Ends what {@link #create} made, if it did. */

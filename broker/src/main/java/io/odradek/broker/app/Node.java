@@ -105,15 +105,11 @@ public final class Node implements AutoCloseable {
     }
 
     private void hostTools(BrokerConfig config, Disk disk) {
-        if (broker == null) {
-            if (!config.get(OperationKeys.CONSOLE_LISTENER).isEmpty()) {
-                LOG.warn("There is no console on a node that is only a controller: set console.listener on a broker.");
-            }
-            return;
-        }
+
         HostedTools tools = new HostedTools(disk);
-        ConsolePort.open(config, plan, broker, tools, disk).ifPresent(console -> stopTools.add(console::close));
-        if (config.get(OperationKeys.BALANCE)) {
+        ConsolePort.open(config, plan, broker, controller, tools, disk)
+                .ifPresent(console -> stopTools.add(console::close));
+        if (broker != null && config.get(OperationKeys.BALANCE)) {
             stopTools.add(Balancing.start(config, plan.nodeId(), broker, tools));
         }
     }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.controller.image.BrokerImage;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class OwnClientTest {
@@ -57,5 +59,33 @@ final class OwnClientTest {
                 client(Map.of("security.protocol", "SASL_SSL"), false, OPEN, SEALED)
                         .settings()
                         .get("bootstrap.servers"));
+    }
+
+    private static BrokerImage broker(int id, boolean fenced, String... protocols) {
+        var endpoints = Stream.of(protocols)
+                .map(protocol -> new BrokerImage.Endpoint(protocol, "b" + id, 1, protocol))
+                .toList();
+        return new BrokerImage(id, 0, new UUID(0, id), endpoints, "", fenced, false, List.of());
+    }
+
+    private static OwnClient ofController(BrokerImage... brokers) {
+        return OwnClient.ofController(BrokerConfig.of(Map.of()), List.of(brokers), Map.of())
+                .orElseThrow();
+    }
+
+    @Test
+    void aControllerTriesFencedBrokersLast() {
+        OwnClient client = ofController(broker(1, true, "PLAINTEXT"), broker(2, false, "PLAINTEXT"));
+        assertEquals("b2:1,b1:1", client.servers());
+        assertFalse(client.needsPassword());
+        assertTrue(client.isLike(ofController(broker(3, false, "PLAINTEXT"))));
+        assertFalse(client.isLike(ofController(broker(2, false, "SASL_SSL"))));
+    }
+
+    @Test
+    void anOutageDoesNotTurnAControllersSignInOff() {
+        OwnClient client = ofController(broker(1, true, "PLAINTEXT", "SASL_SSL"), broker(2, false, "PLAINTEXT"));
+        assertTrue(client.needsPassword());
+        assertEquals("b1:1", client.servers());
     }
 }

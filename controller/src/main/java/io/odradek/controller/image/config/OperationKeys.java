@@ -14,7 +14,7 @@ public final class OperationKeys {
     public static final ConfigKey<String> CONSOLE_LISTENER = ofString(
             "console.listener",
             "",
-            "Odradek's own: host:port or https://host:port of a broker's web console; empty: none. Beyond loopback, users sign in by a SASL listener's passwords.");
+            "Odradek's own: host:port or https://host:port of this node's web console; empty: none. Beyond loopback, users sign in by a SASL listener's passwords.");
 
     public static final ConfigKey<String> CONSOLE_CLIENT = ofString(
             "console.client.config",
