@@ -72,6 +72,21 @@ public final class ControllerNode implements AutoCloseable {
         public long lastOffset() {
             return raft.lastIndex();
         }
+
+        /** In Apache Kafka's words; whoever knows of no leader is called unattached, also while it stands for election. */
+        public String role() {
+            if (raft.leaderId() == raft.nodeId()) {
+                return "leader";
+            }
+            if (raft.leaderId() < 0) {
+                return "unattached";
+            }
+            return raft.voters().stream().anyMatch(voter -> voter.id() == raft.nodeId()) ? "follower" : "observer";
+        }
+
+        public int voters() {
+            return raft.voters().size();
+        }
     }
 
     private ControllerNode(

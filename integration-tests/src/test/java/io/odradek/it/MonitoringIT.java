@@ -30,8 +30,10 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,8 @@ final class MonitoringIT {
     void aProducerIsSeenByItsOwnMetricsAndInApachesMBeans() throws Exception {
         int jmx = Ports.free();
         var spec = watched("mbeans", 1)
+                .with("offsets.topic.num.partitions", "1")
+                .with("offsets.topic.replication.factor", "1")
                 .withEnvironment("JMX_PORT", String.valueOf(jmx))
                 .withEnvironment(
                         "KAFKA_JMX_OPTS",
@@ -121,12 +125,29 @@ final class MonitoringIT {
                         "/metrics",
                         "kafka_client_producer_topic_record_send_total\\{client_id=\"loom\".*topic=\"wool\"} 7.0");
             }
+            cluster.admin()
+                    .alterConsumerGroupOffsets(
+                            "weavers", Map.of(new TopicPartition("wool", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
             try (JMXConnector connector = JMXConnectorFactory.connect(
                     new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:%d/jmxrmi".formatted(jmx)))) {
                 MBeanServerConnection beans = connector.getMBeanServerConnection();
                 await(beans, "kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec,topic=wool", "Count", 7L);
-                await(beans, "kafka.server:type=ReplicaManager,name=LeaderCount", "Value", 2);
-                await(beans, "kafka.server:type=raft-metrics", "current-leader", 1.0);
+                await(beans, "kafka.server:type=ReplicaManager,name=LeaderCount", "Value", 3);
+                await(beans, "kafka.server:type=group-coordinator-metrics", "offset-commit-count", 1.0);
+                await(beans, "kafka.server:type=group-coordinator-metrics,state=Empty", "classic-group-count", 1L);
+                await(beans, "kafka.log:type=Log,name=LogEndOffset,topic=__consumer_offsets,partition=0", "Value", 1L);
+                await(beans, "kafka.cluster:type=Partition,name=AtMinIsr,topic=wool,partition=1", "Value", 1);
+                await(beans, "kafka.network:type=RequestMetrics,name=RemoteTimeMs,request=DeleteTopics", "Count", 1L);
+                await(
+                        beans,
+                        "kafka.server:type=DelayedOperationPurgatory,name=PurgatorySize,delayedOperation=Produce",
+                        "Value",
+                        0);
+                Await.until(
+                        "logs to be measured", PATIENCE, () -> !missing(beans).contains("Size"));
+                await(beans, "kafka.server:type=raft-metrics", "current-leader", 1);
                 assertEquals(List.of(), missing(beans));
             }
         }
@@ -136,7 +157,7 @@ final class MonitoringIT {
     private static List<String> missing(MBeanServerConnection beans) throws Exception {
         List<String> missing = new ArrayList<>();
         List<String> rows = Files.readAllLines(Path.of("../docs/jmx.md")).stream()
-                .filter(line -> line.startsWith("| `kafka."))
+                .filter(line -> line.startsWith("| `kafka.") && !line.contains("only where"))
                 .toList();
         assertTrue(rows.size() > 10, rows::toString);
         for (String row : rows) {

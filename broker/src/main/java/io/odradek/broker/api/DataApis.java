@@ -20,17 +20,14 @@ public final class DataApis {
     private DataApis() {}
 
     /**
+     * The fetch sessions of each shard.
+     *
      * @param random for the ids of fetch sessions, used on each shard
      * @param io for work that waits for a disk
      */
-    public static List<ApiHandler<?>> handlers(
-            ReplicaService replicas,
-            MetadataView metadata,
-            BrokerConfig config,
-            TopicConfigs topicConfigs,
-            Disk disk,
-            Executor io,
-            RandomGenerator random) {
+    public static List<FetchSessions> sessions(
+            ReplicaService replicas, MetadataView metadata, BrokerConfig config, Executor io, RandomGenerator random) {
+
         PartitionShards shards = replicas.shards();
         int sessionsPerShard = (config.get(ReplicationKeys.FETCH_SESSIONS) + shards.count() - 1) / shards.count();
         List<FetchSessions> sessions = new ArrayList<>(shards.count());
@@ -45,9 +42,19 @@ public final class DataApis {
                     config.get(ReplicationKeys.CLIENT_FETCH_BYTES)));
         }
         FetchSessions.introduce(sessions);
+        return List.copyOf(sessions);
+    }
+
+    public static List<ApiHandler<?>> handlers(
+            ReplicaService replicas,
+            MetadataView metadata,
+            List<FetchSessions> sessions,
+            TopicConfigs topicConfigs,
+            Disk disk,
+            Executor io) {
         return List.of(
                 new ProduceHandler(replicas, metadata, replicas.conversions()),
-                new FetchHandler(shards, sessions),
+                new FetchHandler(replicas.shards(), sessions),
                 new DeleteRecordsHandler(replicas, metadata, topicConfigs),
                 new ListOffsetsHandler(replicas, metadata),
                 new OffsetForLeaderEpochHandler(replicas, metadata),

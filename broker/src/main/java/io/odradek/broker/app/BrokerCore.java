@@ -10,16 +10,17 @@ import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.markers.MarkerSender;
 import io.odradek.broker.coordinator.runtime.CoordinatorKind;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
+import io.odradek.broker.fetch.FetchSessions;
 import io.odradek.broker.metadata.BrokerSession;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataFollower;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIds;
 import io.odradek.broker.metadata.SessionSettings;
+import io.odradek.broker.metrics.GroupEvents;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.PeerTransport;
@@ -73,6 +74,9 @@ public final class BrokerCore {
     private final TopicConfigs configs;
     private final ReplicaService replicas;
     private final HostedCoordinators<GroupCoordinator> groups;
+    private final GroupEvents groupEvents = new GroupEvents();
+    private final HostedCoordinators<TransactionCoordinator> transactions;
+    private final List<FetchSessions> fetchSessions;
     private final ClientReports clientReports = new ClientReports(REPORTS_BYTES_MAX);
     private final HandlerRegistry handlers;
     private @Nullable BrokerSession session;
@@ -121,11 +125,12 @@ public final class BrokerCore {
         this.configs = TopicConfigs.ofBroker(config.given(), plan.nodeId());
         this.replicas = openReplicas();
         this.groups = openGroups();
-        HostedCoordinators<TransactionCoordinator> transactions = transactions();
+        this.transactions = openTransactions();
         // First, so that a coordinator is never loaded with older metadata than its leadership.
         view.addListener(groups);
         view.addListener(transactions);
         view.addListener(replicas);
+        this.fetchSessions = DataApis.sessions(replicas, view, config, ground.io(), ground.random());
         this.handlers = handlers(groups, transactions);
     }
 
@@ -170,7 +175,7 @@ public final class BrokerCore {
                 new CoordinatorKind<>(
                         GroupConfig.TOPIC,
                         () -> new GroupCoordinator(
-                                settings, new SplittableRandom(ground.random().nextLong())),
+                                settings, new SplittableRandom(ground.random().nextLong()), groupEvents),
                         CoordinatorRecord::readGroup),
                 GroupConfig.runtime(config),
                 replicas,
@@ -178,7 +183,7 @@ public final class BrokerCore {
                 ground.io());
     }
 
-    private HostedCoordinators<TransactionCoordinator> transactions() {
+    private HostedCoordinators<TransactionCoordinator> openTransactions() {
         TransactionSettings settings = TransactionConfig.settings(config);
         MarkerSender markers = new MarkerSender(replicas, view, plan.nodeId());
         HostedCoordinators<TransactionCoordinator> coordinators = new HostedCoordinators<>(
@@ -202,8 +207,8 @@ public final class BrokerCore {
                 ground.control(),
                 ground.transport(),
                 new RequestIds(incarnationId));
-        List<ApiHandler<?>> own = new ArrayList<>(
-                DataApis.handlers(replicas, view, config, configs, ground.disk(), ground.io(), ground.random()));
+        List<ApiHandler<?>> own =
+                new ArrayList<>(DataApis.handlers(replicas, view, fetchSessions, configs, ground.disk(), ground.io()));
         Subscriptions subscriptions = new Subscriptions();
         view.addListener(subscriptions);
         own.addAll(new TelemetryApis(
@@ -291,8 +296,20 @@ public final class BrokerCore {
     }
 
     /** The coordinators of groups that are here. */
-    public Coordinators<GroupCoordinator> groups() {
+    public HostedCoordinators<GroupCoordinator> groups() {
         return groups;
+    }
+
+    GroupEvents groupEvents() {
+        return groupEvents;
+    }
+
+    HostedCoordinators<TransactionCoordinator> transactions() {
+        return transactions;
+    }
+
+    List<FetchSessions> fetchSessions() {
+        return fetchSessions;
     }
 
     /** Moves the leaderships away and says goodbye to the controllers. */

@@ -72,7 +72,7 @@ final class BrokerRole implements AutoCloseable {
     private final NodePlan plan;
     private final Logins logins;
     private final Encryption encryption;
-    private final NetMetrics netMetrics = new NetMetrics();
+    private final NetMetrics netMetrics = new NetMetrics(Monitoring.wantsBeans());
     private final Map<String, Integer> ports = new HashMap<>();
     private final Shards shards;
     private final Disk disk;

@@ -27,9 +27,13 @@ final class Monitoring implements AutoCloseable {
     Monitoring(BrokerConfig config, NodeMetrics metrics, NodeHealth health) throws StartupException {
         String address = config.get(NetKeys.METRICS_LISTENER);
         http = address.isEmpty() ? null : open(address, new HttpEndpoints(metrics::scraped, health::against));
-        beans = System.getProperty("com.sun.management.jmxremote.port") == null
-                ? null
-                : Thread.ofVirtual().name("odradek-mbeans").start(() -> renewBeans(metrics.forBeans()));
+        beans = wantsBeans()
+                ? Thread.ofVirtual().name("odradek-mbeans").start(() -> renewBeans(metrics.forBeans()))
+                : null;
+    }
+
+    static boolean wantsBeans() {
+        return System.getProperty("com.sun.management.jmxremote.port") != null;
     }
 
     private static HttpPort open(String address, HttpEndpoints endpoints) throws StartupException {

@@ -2,39 +2,50 @@ package io.odradek.broker.app;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.jmx.KafkaBeans;
 import io.odradek.broker.metrics.BrokerMetrics;
 import io.odradek.broker.metrics.ClientMetrics;
+import io.odradek.broker.metrics.CoordinatorMetrics;
+import io.odradek.broker.metrics.FetchSessionMetrics;
 import io.odradek.broker.metrics.GcMetrics;
 import io.odradek.broker.metrics.GroupMetrics;
+import io.odradek.broker.metrics.IdentityMetrics;
 import io.odradek.broker.metrics.LogSizes;
+import io.odradek.broker.metrics.LogUpkeepMetrics;
 import io.odradek.broker.metrics.MetadataMetrics;
 import io.odradek.broker.metrics.PartitionMetrics;
 import io.odradek.broker.metrics.ProcessMetrics;
 import io.odradek.broker.metrics.QuorumMetrics;
 import io.odradek.broker.metrics.QuotaMetrics;
+import io.odradek.broker.metrics.ReplicaMetrics;
 import io.odradek.broker.metrics.ReplicationMetrics;
+import io.odradek.broker.metrics.RequestDetailMetrics;
 import io.odradek.broker.metrics.RequestMetrics;
 import io.odradek.broker.metrics.TopicMetrics;
 import io.odradek.broker.net.LoopWatch;
-import io.odradek.broker.net.NetMetrics;
-import io.odradek.broker.net.RequestTimes;
 import io.odradek.controller.ControllerNode;
 import io.prometheus.metrics.model.registry.MultiCollector;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** All that a node's roles show to who watches them. Thread-safe. */
 final class NodeMetrics {
-    private final int nodeId;
+    private final NodePlan plan;
+    private final String clusterId;
     private final LoopWatch watch;
     private final @Nullable BrokerRole broker;
     private final @Nullable ControllerNode controller;
 
-    NodeMetrics(int nodeId, LoopWatch watch, @Nullable BrokerRole broker, @Nullable ControllerNode controller) {
-        this.nodeId = nodeId;
+    NodeMetrics(
+            NodePlan plan,
+            String clusterId,
+            LoopWatch watch,
+            @Nullable BrokerRole broker,
+            @Nullable ControllerNode controller) {
+        this.plan = plan;
+        this.clusterId = clusterId;
         this.watch = watch;
         this.broker = broker;
         this.controller = controller;
@@ -42,7 +53,7 @@ final class NodeMetrics {
 
     /** For {@code /metrics}. */
     PrometheusMeterRegistry scraped() {
-        PrometheusMeterRegistry registry = common(NetMetrics::times);
+        PrometheusMeterRegistry registry = common(false);
         ProcessMetrics.bindTo(registry);
         watch.bindTo(registry);
         show(registry, new GcMetrics());
@@ -50,6 +61,7 @@ final class NodeMetrics {
             BrokerCore core = broker.core();
             show(
                     registry,
+                    new RequestMetrics(broker.netMetrics().times()),
                     new LogSizes(core.replicas()),
                     new GroupMetrics(core.groups(), core.view(), core.replicas()),
                     new QuotaMetrics(broker.quotas().throttled()),
@@ -58,12 +70,24 @@ final class NodeMetrics {
         return registry;
     }
 
-    /** For MBeans, which are renewed whether somebody looks or not: nothing that opens logs or asks other brokers. */
+    /** For MBeans, which are renewed whether somebody looks or not: nothing that asks other brokers. */
     PrometheusMeterRegistry forBeans() {
-        return common(NetMetrics::timesWithFetchers);
+        PrometheusMeterRegistry registry = common(true);
+        show(registry, new IdentityMetrics(plan, clusterId));
+        if (broker != null) {
+            BrokerCore core = broker.core();
+            show(
+                    registry,
+                    new RequestDetailMetrics(broker.netMetrics().timesWithFetchers()),
+                    new ReplicaMetrics(core.replicas(), core.view(), KafkaBeans.OF_A_KIND_MAX),
+                    new LogUpkeepMetrics(core.replicas()),
+                    new FetchSessionMetrics(core.fetchSessions()),
+                    new CoordinatorMetrics(core.groups(), core.groupEvents(), core.transactions()));
+        }
+        return registry;
     }
 
-    private PrometheusMeterRegistry common(Function<NetMetrics, Collection<RequestTimes>> requests) {
+    private PrometheusMeterRegistry common(boolean forBeans) {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         if (broker != null) {
             BrokerCore core = broker.core();
@@ -72,15 +96,14 @@ final class NodeMetrics {
             new ReplicationMetrics(core.replicas()).bindTo(registry);
             show(
                     registry,
-                    new PartitionMetrics(nodeId, core.view(), core.replicas()),
+                    new PartitionMetrics(plan.nodeId(), core.view(), core.replicas()),
                     broker.isrChanges(),
-                    new TopicMetrics(core.replicas()),
-                    new RequestMetrics(requests.apply(broker.netMetrics())),
+                    new TopicMetrics(core.replicas(), forBeans),
                     new BrokerMetrics(core::isInService, broker.servingTurns()),
                     broker.diskMetrics());
         }
         if (controller != null) {
-            show(registry, new QuorumMetrics(() -> state(controller)));
+            show(registry, new QuorumMetrics(() -> state(controller), forBeans));
         }
         return registry;
     }
@@ -100,6 +123,8 @@ final class NodeMetrics {
                                 status.epoch(),
                                 status.committedOffset(),
                                 status.lastOffset(),
+                                status.role(),
+                                status.voters(),
                                 image));
     }
 }

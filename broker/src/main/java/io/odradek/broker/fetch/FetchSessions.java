@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ public final class FetchSessions {
     private final int bytesMax;
     private final Map<Integer, FetchSession> byId = new LinkedHashMap<>(16, 0.75f, true);
     private int partitions;
+    private long evictions;
 
     /**
      * @param consumersMax how many sessions of consumers are kept on this shard
@@ -247,6 +249,15 @@ public final class FetchSessions {
             }
         }
         idle.forEach(session -> end(session.id()));
+        evictions += idle.size();
         return follower || (consumers < consumersMax && partitions < PARTITIONS_MAX);
+    }
+
+    /** What is kept, and how many sessions were dropped for being idle. */
+    public record Census(int sessions, int partitions, long evictions) {}
+
+    /** From any thread. */
+    public CompletableFuture<Census> census() {
+        return CompletableFuture.supplyAsync(() -> new Census(byId.size(), partitions, evictions), shard::execute);
     }
 }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -23,64 +22,87 @@ public final class KafkaBeans implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaBeans.class);
 
-    /** In the order in which exporters' patterns expect them. Their values need no quotes. */
-    private static final List<String> KEYS = List.of("topic", "request", "error");
+    /** In the order in which exporters' patterns expect them. */
+    private static final List<String> KEYS = List.of(
+            "clientId",
+            "topic",
+            "partition",
+            "request",
+            "version",
+            "error",
+            "delayedOperation",
+            "logDirectory",
+            "protocol",
+            "state",
+            "id");
 
-    /** An MBean takes about 2 KB; those of topics get a sixteenth of the heap. */
-    private static final long OF_TOPICS_MAX = Runtime.getRuntime().maxMemory() >> 15;
+    /** An MBean takes up to 2 KB; those of topics get a sixteenth of the heap, and so do those of partitions. */
+    public static final long OF_A_KIND_MAX = Runtime.getRuntime().maxMemory() >> 15;
+
+    /** A series is missing while its shard is slow to answer. Begun anew, its meter would take all it ever counted for news. */
+    private static final long MISSED_NANOS_MAX = Duration.ofMinutes(1).toNanos();
+
+    private static final class Followed {
+        final String bean;
+        final Reading reading;
+        long readNanos;
+
+        Followed(Series series, long nowNanos) {
+            bean = series.bean();
+            reading = series.name.reading().get();
+            readNanos = nowNanos - RENEWAL.toNanos();
+        }
+
+        Map<String, Object> read(DataPointSnapshot point, long nowNanos) {
+            double seconds = (nowNanos - readNanos) / 1e9;
+            readNanos = nowNanos;
+            return reading.of(point, seconds);
+        }
+    }
 
     private record Series(BeanNames.Name name, Labels labels) {
         String bean() {
             return KEYS.stream()
                     .filter(labels::contains)
-                    .map(key -> "," + key + "=" + labels.get(key))
+                    .map(key -> "," + key + "="
+                            + (key.equals("logDirectory") ? ObjectName.quote(labels.get(key)) : labels.get(key)))
                     .collect(Collectors.joining("", name.bean(), ""));
         }
     }
 
     private final MBeanServer server;
     private final Map<String, Bean> registered = new HashMap<>();
-    private Map<Series, Reading> readings = Map.of();
-    private long lastNanos;
+    private final Map<Series, Followed> followed = new HashMap<>();
 
     public KafkaBeans(MBeanServer server) {
         this.server = server;
     }
 
     public void renew(MetricSnapshots metrics, long nowNanos) {
-        double seconds = (readings.isEmpty() ? RENEWAL.toNanos() : nowNanos - lastNanos) / 1e9;
-        Map<Series, DataPointSnapshot> points = points(metrics);
-        Map<Labels, Long> requests = new HashMap<>();
-        points.forEach((series, point) -> {
-            if (series.name.metric().equals(BeanNames.REQUESTS)) {
-                requests.put(series.labels, (long) Reading.value(point));
-            }
-        });
-        Map<Series, Reading> next = new HashMap<>();
-        Map<String, Map<String, Object>> beans = new HashMap<>();
-        points.forEach((series, point) -> {
-            Reading reading = Objects.requireNonNullElseGet(readings.get(series), series.name.reading());
-            next.put(series, reading);
-            beans.computeIfAbsent(series.bean(), _ -> new HashMap<>())
-                    .putAll(reading.of(point, seconds, requests.getOrDefault(series.labels, 0L)));
-        });
-        readings = next;
-        lastNanos = nowNanos;
-        show(beans);
-    }
-
-    private static Map<Series, DataPointSnapshot> points(MetricSnapshots metrics) {
-        Map<Series, DataPointSnapshot> points = new HashMap<>();
+        Map<String, Map<String, Object>> beans = HashMap.newHashMap(registered.size());
+        long ofTopics = 0;
         for (MetricSnapshot metric : metrics) {
             for (BeanNames.Name name : BeanNames.of(metric.getMetadata().getPrometheusName())) {
                 for (DataPointSnapshot point : metric.getDataPoints()) {
-                    if (points.size() < OF_TOPICS_MAX || !point.getLabels().contains("topic")) {
-                        points.put(new Series(name, point.getLabels()), point);
+                    Labels labels = point.getLabels();
+                    // Those of partitions are bounded before they are gathered.
+                    if (labels.contains("partition") || !labels.contains("topic") || ofTopics++ < OF_A_KIND_MAX) {
+                        Followed one = followed.computeIfAbsent(
+                                new Series(name, labels), series -> new Followed(series, nowNanos));
+                        beans.merge(one.bean, one.read(point, nowNanos), KafkaBeans::together);
                     }
                 }
             }
         }
-        return points;
+        followed.values().removeIf(one -> nowNanos - one.readNanos > MISSED_NANOS_MAX);
+        show(beans);
+    }
+
+    private static Map<String, Object> together(Map<String, Object> some, Map<String, Object> more) {
+        Map<String, Object> all = new HashMap<>(some);
+        all.putAll(more);
+        Percentiles.confine(all);
+        return all;
     }
 
     private void show(Map<String, Map<String, Object>> beans) {

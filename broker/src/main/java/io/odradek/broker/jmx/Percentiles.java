@@ -27,7 +27,7 @@ final class Percentiles implements Reading {
     private final List<Rates> classes = new ArrayList<>();
 
     @Override
-    public Map<String, Object> of(DataPointSnapshot point, double seconds, long requests) {
+    public Map<String, Object> of(DataPointSnapshot point, double seconds) {
         var histogram = (HistogramDataPointSnapshot) point;
         ClassicHistogramBuckets buckets = histogram.getClassicBuckets();
         for (int i = 0; i < buckets.size(); i++) {
@@ -36,10 +36,19 @@ final class Percentiles implements Reading {
             }
             classes.get(i).advance((double) buckets.getCount(i), seconds);
         }
-        Map<String, Object> shown =
-                new HashMap<>(Map.of("Count", requests, "Mean", histogram.getSum() * 1e3 / Math.max(1, requests)));
+        Map<String, Object> shown = new HashMap<>(Map.of(
+                "Count", histogram.getCount(), "Mean", histogram.getSum() * 1e3 / Math.max(1, histogram.getCount())));
         SHOWN.forEach((name, part) -> shown.put(name, percentile(buckets, part) * 1e3));
         return shown;
+    }
+
+    /** An estimate within a class may lie beyond all that was measured. */
+    static void confine(Map<String, Object> attributes) {
+        if (attributes.get("Min") instanceof Double min && attributes.get("Max") instanceof Double max) {
+            SHOWN.keySet()
+                    .forEach(name ->
+                            attributes.computeIfPresent(name, (_, value) -> Math.clamp((Double) value, min, max)));
+        }
     }
 
     private double percentile(ClassicHistogramBuckets buckets, double part) {

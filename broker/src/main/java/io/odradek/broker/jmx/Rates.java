@@ -27,8 +27,10 @@ final class Rates {
     }
 
     /** A meter's attributes. */
-    Map<String, Object> attributes() {
+    Map<String, Object> attributes(String events) {
         return Map.of(
+                "EventType",
+                events,
                 "Count",
                 (long) sum,
                 "MeanRate",

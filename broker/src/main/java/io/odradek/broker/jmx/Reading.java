@@ -12,24 +12,54 @@ import java.util.concurrent.TimeUnit;
 interface Reading {
     /**
      * @param seconds since it was asked last
-     * @param requests how many there were of the series' kind, where it is about requests
      */
-    Map<String, Object> of(DataPointSnapshot point, double seconds, long requests);
+    Map<String, Object> of(DataPointSnapshot point, double seconds);
 
-    /** Counts are whole numbers in Apache Kafka's gauges. */
-    static Reading gauge() {
-        return (point, _, _) -> Map.of("Value", (int) value(point));
+    /** The types of attributes: some agents cast to the one that Apache Kafka has. */
+    enum As {
+        BYTE,
+        INT,
+        LONG,
+        DOUBLE,
+        /** Of seconds. */
+        MILLISECONDS,
+        /** Of the last offset: Apache Kafka's ends lie behind it. */
+        END,
+        TEXT;
+
+        Object of(DataPointSnapshot point) {
+            double value = value(point);
+            return switch (this) {
+                case BYTE -> (byte) (int) value;
+                case INT -> (int) value;
+                case LONG -> (long) value;
+                case DOUBLE -> value;
+                case MILLISECONDS -> value * 1e3;
+                case END -> (long) value + 1;
+                case TEXT -> String.valueOf(point.getLabels().get("text"));
+            };
+        }
     }
 
-    static Reading attribute(String name) {
-        return (point, _, _) -> Map.of(name, value(point));
+    static Reading attribute(String name, As as) {
+        return (point, _) -> Map.of(name, as.of(point));
     }
 
-    static Reading meter() {
+    /** @param events what it counts, such as {@code bytes} */
+    static Reading meter(String events) {
         Rates rates = new Rates();
-        return (point, seconds, _) -> {
+        return (point, seconds) -> {
             rates.advance(value(point), seconds);
-            return rates.attributes();
+            return rates.attributes(events);
+        };
+    }
+
+    /** A sum and its rate, as two attributes among others. */
+    static Reading sumAndRate(String sum, String rate) {
+        Rates rates = new Rates();
+        return (point, seconds) -> {
+            rates.advance(value(point), seconds);
+            return Map.of(sum, value(point), rate, rates.ofAMinute());
         };
     }
 
@@ -40,20 +70,15 @@ interface Reading {
             private double lived;
 
             @Override
-            public Map<String, Object> of(DataPointSnapshot point, double seconds, long requests) {
+            public Map<String, Object> of(DataPointSnapshot point, double seconds) {
                 lived += seconds;
                 double idleSeconds = Math.max(0, lived - value(point));
                 idle.advance(idleSeconds, seconds);
-                Map<String, Object> meter = new HashMap<>(idle.attributes());
+                Map<String, Object> meter = new HashMap<>(idle.attributes("percent"));
                 meter.putAll(Map.of("Count", (long) (idleSeconds * 1e9), "RateUnit", TimeUnit.NANOSECONDS));
                 return asGauge ? Map.of("Value", idle.ofAMinute()) : meter;
             }
         };
-    }
-
-    /** Of the summed seconds of a stage, in milliseconds. */
-    static Reading mean() {
-        return (point, _, requests) -> Map.of("Count", requests, "Mean", value(point) * 1e3 / Math.max(1, requests));
     }
 
     /** Of a histogram, how many it has counted. */

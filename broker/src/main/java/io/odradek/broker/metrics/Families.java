@@ -1,5 +1,6 @@
 package io.odradek.broker.metrics;
 
+import io.odradek.broker.net.Durations;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -12,8 +13,10 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /** The metrics of one scrape. Confined to it. */
 final class Families {
@@ -32,10 +35,14 @@ final class Families {
 
     /** None where there are no values. */
     void gauges(String name, String help, Map<Labels, Double> values) {
+        gauges(name, help, values, SERIES_MAX);
+    }
+
+    void gauges(String name, String help, Map<Labels, Double> values, int most) {
         if (!values.isEmpty()) {
             List<GaugeDataPointSnapshot> points = values.entrySet().stream()
                     .sorted(Map.Entry.comparingByKey())
-                    .limit(SERIES_MAX)
+                    .limit(most)
                     .map(value -> GaugeDataPointSnapshot.builder()
                             .labels(value.getKey())
                             .value(value.getValue())
@@ -43,6 +50,35 @@ final class Families {
                     .toList();
             all.add(new GaugeSnapshot(new MetricMetadata(name, help), points));
         }
+    }
+
+    /** A value that is no number stands in the label {@code text}. */
+    void text(String name, String help, Labels labels, String text) {
+        gauges(name, help, Map.of(labels.add("text", text), 1.0));
+    }
+
+    /** A histogram of seconds, and beside it what a histogram does not tell. */
+    void durations(String name, String help, Map<Labels, Durations.Summary> values) {
+        histograms(
+                name,
+                help,
+                Durations.bounds(),
+                values.entrySet().stream()
+                        .map(each -> new Histogram(
+                                each.getKey(),
+                                each.getValue().counts(),
+                                each.getValue().sum()))
+                        .toList());
+        gauges(name + "_min", help, each(values, Durations.Summary::min));
+        gauges(name + "_max", help, each(values, Durations.Summary::max));
+        gauges(name + "_stddev", help, each(values, Durations.Summary::deviation));
+    }
+
+    /** One number of each, in their order. */
+    static <T> Map<Labels, Double> each(Map<Labels, T> things, ToDoubleFunction<T> number) {
+        Map<Labels, Double> values = LinkedHashMap.newLinkedHashMap(things.size());
+        things.forEach((labels, thing) -> values.put(labels, number.applyAsDouble(thing)));
+        return values;
     }
 
     /**

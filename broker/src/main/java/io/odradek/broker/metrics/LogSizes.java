@@ -2,12 +2,13 @@ package io.odradek.broker.metrics;
 
 import io.odradek.broker.replica.ReplicaService;
 import io.odradek.broker.replica.ReplicaSizes;
+import io.odradek.broker.replica.partition.PartitionAccess;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Bytes of the logs here, counted when somebody asks. Thread-safe. */
@@ -22,25 +23,33 @@ public final class LogSizes implements MultiCollector {
     private static final long WAIT_MS = 30;
 
     private final ReplicaService replicas;
-    private CompletableFuture<Map<String, Long>> counting = CompletableFuture.completedFuture(Map.of());
-    private Map<String, Long> last = Map.of();
+    private final Function<PartitionAccess, Labels> labels;
+    private CompletableFuture<Map<Labels, Double>> counting = CompletableFuture.completedFuture(Map.of());
+    private Map<Labels, Double> last = Map.of();
     private long begunNanos = System.nanoTime() - FRESH_NANOS;
 
     public LogSizes(ReplicaService replicas) {
+        this(replicas, replica -> Labels.of("topic", replica.topic()));
+    }
+
+    /** @param labels replicas with the same are summed */
+    LogSizes(ReplicaService replicas, Function<PartitionAccess, Labels> labels) {
         this.replicas = replicas;
+        this.labels = labels;
     }
 
     @Override
     public MetricSnapshots collect() {
-        Map<Labels, Double> bytes = new HashMap<>();
-        byTopic().forEach((topic, size) -> bytes.put(Labels.of("topic", topic), (double) size));
+
         Families shown = new Families();
-        shown.gauges("kafka_log_log_size", "Bytes of the topic's logs on this broker", bytes);
+        shown.gauges("kafka_log_log_size", "Bytes of the topic's logs on this broker", bytes());
         return shown.snapshots();
     }
 
-    private synchronized Map<String, Long> byTopic() {
+    synchronized Map<Labels, Double> bytes() {
         if (counting.isDone() && System.nanoTime() - begunNanos >= FRESH_NANOS) {
+            // It may have ended after its asker had stopped waiting.
+            last = counting.isCompletedExceptionally() ? last : counting.join();
             begunNanos = System.nanoTime();
             counting = count();
         }
@@ -48,9 +57,12 @@ public final class LogSizes implements MultiCollector {
         return last;
     }
 
-    private CompletableFuture<Map<String, Long>> count() {
-        return ReplicaSizes.of(replicas, _ -> true, (replica, bytes) -> Map.entry(replica.topic(), Math.max(0, bytes)))
+    private CompletableFuture<Map<Labels, Double>> count() {
+        return ReplicaSizes.of(
+                        replicas,
+                        _ -> true,
+                        (replica, bytes) -> Map.entry(labels.apply(replica), (double) Math.max(0, bytes)))
                 .thenApply(sizes ->
-                        sizes.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum)));
+                        sizes.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Double::sum)));
     }
 }

@@ -1,5 +1,7 @@
 package io.odradek.broker.metrics;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +18,15 @@ final class Patience {
 
     static <T> T await(CompletableFuture<T> answer, T otherwise) {
         return await(answer, MS, otherwise);
+    }
+
+    /** All the answers, or none: a part of a sum would look like the whole. */
+    static <T> Optional<List<T>> all(List<CompletableFuture<T>> answers) {
+        return await(
+                CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                        .thenApply(_ -> Optional.of(
+                                answers.stream().map(CompletableFuture::join).toList())),
+                Optional.empty());
     }
 
     static <T> T await(CompletableFuture<T> answer, long ms, T otherwise) {

@@ -3,6 +3,7 @@ package io.odradek.broker.metrics;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Optional;
 import java.util.Set;
@@ -20,16 +21,28 @@ public final class QuorumMetrics implements MultiCollector {
      * @param epoch of that leader
      * @param committed the last offset of the metadata log that a majority has
      * @param end the last that this controller has
+     * @param role leader, follower, observer, or unattached while it knows of no leader
+     *
      */
-    public record State(boolean active, int leader, int epoch, long committed, long end, ClusterImage image) {}
+    public record State(
+            boolean active,
+            int leader,
+            int epoch,
+            long committed,
+            long end,
+            String role,
+            int voters,
+            ClusterImage image) {}
 
     private static final int NOBODY = -1;
 
     private final Supplier<CompletableFuture<State>> controller;
+    private final boolean forBeans;
     private long countedOffset;
     private @Nullable PartitionCounts counted;
 
-    public QuorumMetrics(Supplier<CompletableFuture<State>> controller) {
+    public QuorumMetrics(Supplier<CompletableFuture<State>> controller, boolean forBeans) {
+        this.forBeans = forBeans;
         this.controller = controller;
     }
 
@@ -84,5 +97,24 @@ public final class QuorumMetrics implements MultiCollector {
                 "Last offset of the metadata log that a majority has",
                 state.committed);
         shown.gauge("kafka_server_raftmetrics_log_end_offset", "Last offset that this controller has", state.end);
+        if (forBeans) {
+            showMore(state, shown);
+        }
+    }
+
+    private static void showMore(State state, Families shown) {
+        shown.gauge(
+                "kafka_controller_kafkacontroller_controlledshutdownbrokercount",
+                "Brokers that are stopping",
+                state.image.brokers().values().stream()
+                        .filter(broker -> broker.inControlledShutdown() && !broker.fenced())
+                        .count());
+        shown.gauge(
+                "kafka_controller_kafkacontroller_lastappliedrecordoffset", "Metadata applied", state.image.offset());
+        shown.gauge(
+                "kafka_controller_kafkacontroller_lastcommittedrecordoffset", "Metadata committed", state.committed);
+        shown.gauge("kafka_server_metadataloader_currentcontrollerid", "Who leads", state.leader);
+        shown.text("kafka_server_raftmetrics_current_state", "Role in the quorum", Labels.EMPTY, state.role);
+        shown.gauge("kafka_server_raftmetrics_number_of_voters", "Voters", state.voters);
     }
 }

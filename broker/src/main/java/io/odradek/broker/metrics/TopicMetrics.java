@@ -23,8 +23,10 @@ public final class TopicMetrics implements MultiCollector {
     }
 
     private final ReplicaService replicas;
+    private final boolean forBeans;
 
-    public TopicMetrics(ReplicaService replicas) {
+    public TopicMetrics(ReplicaService replicas, boolean forBeans) {
+        this.forBeans = forBeans;
         this.replicas = replicas;
     }
 
@@ -40,10 +42,22 @@ public final class TopicMetrics implements MultiCollector {
         count(shown, "messagesin", "Records that producers wrote", sums, Sums::messagesIn);
         count(shown, "bytesin", "Bytes of the batches that producers wrote", sums, Sums::bytesIn);
         count(shown, "bytesout", "Bytes of the batches that consumers read", sums, Sums::bytesOut);
+        count(shown, "totalproducerequests", "Times a producer wrote to a partition", sums, Sums::writes);
+        count(
+                shown,
+                "failedproducerequests",
+                "Those that were refused",
+                sums,
+                forBeans ? Sums::faultyWrites : Sums::failedWrites);
+        if (forBeans) {
+            count(shown, "bytesrejected", "Bytes of batches that were too large", sums, Sums::oversizedBytes);
+            count(shown, "totalfetchrequests", "Times a partition was read", sums, Sums::fetches);
+            count(shown, "failedfetchrequests", "Times its log could not be", sums, Sums::failedFetches);
+            // Apache Kafka has the next two only of all topics, so dashboards sum whatever has their names.
+            sums.keySet().removeIf(labels -> !labels.isEmpty());
+        }
         count(shown, "replicationbytesin", "Bytes fetched from leaders", sums, Sums::copiedIn);
         count(shown, "replicationbytesout", "Bytes sent to followers", sums, Sums::copiedOut);
-        count(shown, "totalproducerequests", "Times a producer wrote to a partition", sums, Sums::writes);
-        count(shown, "failedproducerequests", "Those that were refused", sums, Sums::failedWrites);
 
         return shown.snapshots();
     }

@@ -41,6 +41,7 @@ final class Answers {
     /** A request takes its place. */
     void expect(Exchange exchange) {
         inFlight.add(exchange);
+        port.metrics().times(exchange.key).waiting(closed ? 0 : 1);
     }
 
     /**
@@ -67,6 +68,7 @@ final class Answers {
                     break;
                 }
                 inFlight.poll();
+                port.metrics().times(head.key).waiting(-1);
                 Response response = head.response();
                 if (response != null) {
                     write(context, head, response);
@@ -130,6 +132,7 @@ final class Answers {
         closed = true;
         outlet.close();
         for (Exchange exchange : inFlight) {
+            port.metrics().times(exchange.key).waiting(-1);
             if (exchange.isComplete()) {
                 drop(exchange);
             }

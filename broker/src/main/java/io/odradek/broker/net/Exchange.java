@@ -150,7 +150,11 @@ final class Exchange implements Responder {
         }
         RequestTimes times = key == ApiKey.FETCH ? metrics.fetchTimes(byFollower) : metrics.times(key);
         long handled = handledNanos == 0 ? completedNanos : handledNanos;
-        times.add(handled - startNanos, Math.max(0, completedNanos - handled), System.nanoTime() - completedNanos);
+        times.add(
+                version,
+                handled - startNanos,
+                Math.max(0, completedNanos - handled),
+                System.nanoTime() - completedNanos);
     }
 
     /** Null where there is none to send. */

@@ -5,15 +5,14 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.odradek.wire.api.ApiKey;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names and counts of the Kafka port. Thread-safe. */
@@ -26,14 +25,25 @@ public final class NetMetrics {
     private final LongAdder memoryWaits = new LongAdder();
     private volatile LongSupplier requestBytes = () -> 0;
     private volatile LongSupplier answerBytes = () -> 0;
-    private final Map<ApiKey, RequestTimes> requests = Arrays.stream(ApiKey.values())
-            .collect(Collectors.toMap(
-                    key -> key,
-                    key -> new RequestTimes(key.apiName(), null),
-                    (one, _) -> one,
-                    () -> new EnumMap<>(ApiKey.class)));
-    private final RequestTimes consumers = new RequestTimes("FetchConsumer", times(ApiKey.FETCH));
-    private final RequestTimes followers = new RequestTimes("FetchFollower", times(ApiKey.FETCH));
+    private final Map<ApiKey, RequestTimes> requests = new EnumMap<>(ApiKey.class);
+    private final RequestTimes consumers;
+    private final RequestTimes followers;
+
+    public NetMetrics() {
+        this(false);
+    }
+
+    /** @param detailed whether {@link RequestDetails} are measured */
+    public NetMetrics(boolean detailed) {
+        consumers = new RequestTimes("FetchConsumer", detailed, List.of());
+        followers = new RequestTimes("FetchFollower", detailed, List.of());
+        for (ApiKey key : ApiKey.values()) {
+            requests.put(
+                    key,
+                    new RequestTimes(
+                            key.apiName(), detailed, key == ApiKey.FETCH ? List.of(consumers, followers) : List.of()));
+        }
+    }
 
     void connectionOpened() {
         connections.increment();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,7 +20,8 @@ public final class RequestTimes {
     private static final double[] BOUNDS_MS = {0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 30_000};
 
     private final String name;
-    private final @Nullable RequestTimes whole;
+    private final List<RequestTimes> parts;
+    private final @Nullable RequestDetails details;
     private final Map<ErrorCode, LongAdder> errors = new ConcurrentHashMap<>(2);
     private final IntConsumer error = this::met;
     private final List<LongAdder> classes =
@@ -29,11 +31,12 @@ public final class RequestTimes {
     private final LongAdder queue = new LongAdder();
 
     /**
-     * @param whole the kind of which these are a part, if they are: it has their times, too
+     * @param parts kinds whose times count as this one's, too, when it is read
      */
-    RequestTimes(String name, @Nullable RequestTimes whole) {
+    RequestTimes(String name, boolean detailed, List<RequestTimes> parts) {
         this.name = name;
-        this.whole = whole;
+        this.parts = parts;
+        this.details = detailed ? new RequestDetails() : null;
     }
 
     /**
@@ -43,16 +46,40 @@ public final class RequestTimes {
      * @param remoteNanos until the answer was there: others had to do something, or to write
      * @param queueNanos until it was sent: those before it came first, or the client took nothing
      */
-    void add(long localNanos, long remoteNanos, long queueNanos) {
+    void add(short version, long localNanos, long remoteNanos, long queueNanos) {
         double ms = (localNanos + remoteNanos + queueNanos) / 1e6;
         int found = Arrays.binarySearch(BOUNDS_MS, ms);
         classes.get(found < 0 ? -found - 1 : found).increment();
         local.add(localNanos);
         remote.add(remoteNanos);
         queue.add(queueNanos);
-        if (whole != null) {
-            whole.add(localNanos, remoteNanos, queueNanos);
+        if (details != null) {
+            details.add(version, localNanos, remoteNanos, queueNanos);
         }
+    }
+
+    /** So many more wait for their answers. */
+    void waiting(int more) {
+        if (details != null) {
+            details.unanswered().add(more);
+        }
+    }
+
+    /** Its own and those of its parts; none where they are not measured. */
+    public List<RequestDetails> details() {
+        return withParts().flatMap(times -> Stream.ofNullable(times.details)).toList();
+    }
+
+    private Stream<RequestTimes> withParts() {
+        return Stream.concat(Stream.of(this), parts.stream());
+    }
+
+    private long sum(Function<RequestTimes, LongAdder> which) {
+        long sum = which.apply(this).sum();
+        for (RequestTimes part : parts) {
+            sum += part.sum(which);
+        }
+        return sum;
     }
 
     void answered(Response response) {
@@ -63,6 +90,8 @@ public final class RequestTimes {
         if (code != 0) {
             errors.computeIfAbsent(ErrorCode.forCode((short) code), _ -> new LongAdder())
                     .increment();
+        } else if (details != null) {
+            details.successes().increment();
         }
     }
 
@@ -86,12 +115,14 @@ public final class RequestTimes {
 
     /** How many requests were in each class. */
     public List<Long> counts() {
-        return classes.stream().map(LongAdder::sum).toList();
+        return IntStream.range(0, classes.size())
+                .mapToObj(i -> sum(times -> times.classes.get(i)))
+                .toList();
     }
 
     /** How many there were. */
-    long count() {
-        return classes.stream().mapToLong(LongAdder::sum).sum();
+    public long count() {
+        return counts().stream().mapToLong(Long::longValue).sum();
     }
 
     /** What all of them took together. */
@@ -100,14 +131,14 @@ public final class RequestTimes {
     }
 
     public double localSeconds() {
-        return local.sum() / 1e9;
+        return sum(times -> times.local) / 1e9;
     }
 
     public double remoteSeconds() {
-        return remote.sum() / 1e9;
+        return sum(times -> times.remote) / 1e9;
     }
 
     public double queueSeconds() {
-        return queue.sum() / 1e9;
+        return sum(times -> times.queue) / 1e9;
     }
 }

@@ -26,6 +26,9 @@ final class LogCleaner {
     private CleanerSettings settings;
     private int running;
     private int asked;
+    private volatile long choseAt;
+    private volatile double dirtiest;
+    private volatile long lastNanos;
 
     LogCleaner(
             CleanerSettings settings,
@@ -38,6 +41,12 @@ final class LogCleaner {
         this.parts = parts;
         this.control = control;
         this.closed = closed;
+        this.choseAt = control.nanoTime();
+    }
+
+    /** From any thread. */
+    CleanerFigures figures() {
+        return new CleanerFigures(Math.max(0, control.nanoTime() - choseAt), dirtiest, lastNanos);
     }
 
     /** From the next partition on. */
@@ -70,11 +79,14 @@ final class LogCleaner {
     private void found(int shard, List<ShardCleaning.Candidate> candidates) {
         candidates.forEach(candidate -> waiting.add(new Chosen(shard, candidate)));
         if (--asked == 0) {
+            dirtiest = waiting.isEmpty() ? 0 : waiting.element().candidate.dirtyRatio();
             startMore();
         }
     }
 
     private void startMore() {
+        long now = control.nanoTime();
+        choseAt = now;
         while (running < settings.threads() && !closed.getAsBoolean()) {
             @Nullable Chosen next = waiting.poll();
             if (next == null) {
@@ -83,12 +95,13 @@ final class LogCleaner {
             running++;
             ShardCleaning part = parts.get(next.shard);
             shards.shard(next.shard)
-                    .execute(
-                            () -> part.start(next.candidate.partition(), settings, () -> control.execute(this::ended)));
+                    .execute(() ->
+                            part.start(next.candidate.partition(), settings, () -> control.execute(() -> ended(now))));
         }
     }
 
-    private void ended() {
+    private void ended(long begunAt) {
+        lastNanos = control.nanoTime() - begunAt;
         running--;
         startMore();
     }

@@ -413,4 +413,9 @@ public final class ReplicaService implements MetadataListener {
     private void endCheckpoints(List<HostedPartition> hosted, Runnable then) {
         store.checkpoints().end(hosted.stream().map(HostedPartition::state).toList(), brokerEpoch, then);
     }
+
+    /** From any thread. */
+    public CleanerFigures cleanerFigures() {
+        return cleaner.figures();
+    }
 }

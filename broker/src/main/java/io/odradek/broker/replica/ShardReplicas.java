@@ -19,6 +19,7 @@ import io.odradek.broker.replica.partition.OpenLogs;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.PartitionRead;
 import io.odradek.broker.replica.partition.RecentWrites;
+import io.odradek.broker.replica.partition.ReplicaFigures;
 import io.odradek.broker.replica.partition.ShardCleaning;
 import io.odradek.broker.replica.partition.ShardDisk;
 import io.odradek.broker.replica.partition.ShardTools;
@@ -46,9 +47,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -263,6 +266,20 @@ public final class ShardReplicas {
             }
         }
         return all;
+    }
+
+    /** How every replica that is here is now. */
+    public List<ReplicaFigures> figures() {
+        return partitions.all().stream()
+                .map(assigned -> assigned.hosted)
+                .filter(Objects::nonNull)
+                .map(HostedPartition::figures)
+                .toList();
+    }
+
+    /** See {@link ShardDisk#timeFlushes}. */
+    public void timeFlushes(LongConsumer nanos) {
+        shard.disk().timeFlushes(nanos);
     }
 
     /** What was written and read here. */

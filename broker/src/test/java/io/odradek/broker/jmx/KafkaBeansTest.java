@@ -2,6 +2,7 @@ package io.odradek.broker.jmx;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -48,13 +49,16 @@ final class KafkaBeansTest {
         assertEquals(100 / Math.E, read(bean, "OneMinuteRate"), 1e-6);
         pass(5, () -> bytes.remove("wool"));
         assertFalse(server.isRegistered(new ObjectName(bean)));
+
+        pass(5, () -> bytes.labelValues("wool").inc(6_000));
+        assertTrue(read(bean, "OneMinuteRate") < 100 / Math.E, "what was only missed once is no burst");
     }
 
     @Test
     void percentilesAreThoseOfLately() throws JMException {
         String bean = "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce";
         Histogram times = Histogram.builder()
-                .name(BeanNames.REQUESTS)
+                .name("kafka_network_requestmetrics_totaltimems")
                 .labelNames("request")
                 .classicOnly()
                 .classicUpperBounds(0.01, 0.1, 0.2)

@@ -80,11 +80,10 @@ final class TestBroker {
                         new HandlerRegistry(DataApis.handlers(
                                 replicas,
                                 view,
-                                config,
+                                DataApis.sessions(replicas, view, config, io, new SplittableRandom(id)),
                                 TopicConfigs.ofBroker(config.given(), id),
                                 disk,
-                                io,
-                                new SplittableRandom(id))))
+                                io)))
                 .port();
     }
 

@@ -24,6 +24,7 @@ import io.odradek.broker.coordinator.runtime.Timers;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.coordinator.ConsumerGroupMetadataValue;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.GroupMetadataKey;
 import io.odradek.wire.coordinator.GroupMetadataValue;
@@ -52,6 +53,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * The groups of one partition of {@code __consumer_offsets}. Confined to its shard.
@@ -78,12 +80,19 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     private final OffsetExpiry expiry;
     private final DeletedTopics deletedTopics;
     private final Administration administration;
+    private final Consumer<GroupEvent> events;
 
     public GroupCoordinator(GroupSettings settings, RandomGenerator random) {
-        this.classic = new ClassicProtocol(settings.classic(), groups, timers, random);
+        this(settings, random, _ -> {});
+    }
+
+    public GroupCoordinator(GroupSettings settings, RandomGenerator random, Consumer<GroupEvent> events) {
+        this.events = events;
+        this.classic = new ClassicProtocol(
+                settings.classic(), groups, timers, random, () -> events.accept(GroupEvent.CLASSIC_REBALANCE));
         this.consumer = new ConsumerProtocol(settings, groups, timers, random, classic);
         this.administration = new Administration(groups, offsets, classic);
-        this.commits = new OffsetCommits(settings.offsets());
+        this.commits = new OffsetCommits(settings.offsets(), () -> events.accept(GroupEvent.OFFSET_COMMITTED));
         this.fetches = new OffsetFetches(offsets);
         this.deletions = new OffsetDeletions(offsets);
         this.deletedTopics = new DeletedTopics(offsets, timers);
@@ -119,7 +128,14 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     }
 
     private Effects replaying(Effects out) {
-        return new Replaying(out, this::replayDecided);
+        return new Replaying(out, this::decided);
+    }
+
+    private void decided(CoordinatorRecord record) {
+        if (record.value() instanceof ConsumerGroupMetadataValue) {
+            events.accept(GroupEvent.CONSUMER_REBALANCE);
+        }
+        replayDecided(record);
     }
 
     @Override
@@ -320,6 +336,14 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
                     }
                     effects.reply(to, deletions.delete(group, request, effects));
                 });
+    }
+
+    public GroupCensus census() {
+        return new GroupCensus(
+                groups.all().stream()
+                        .collect(Collectors.groupingBy(
+                                group -> new GroupCensus.Kind(group.type(), group.stateName()), Collectors.counting())),
+                offsets.size());
     }
 
     /** How far each group is. */

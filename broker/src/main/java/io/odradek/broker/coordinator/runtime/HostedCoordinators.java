@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +94,11 @@ public final class HostedCoordinators<S extends ReplicatedState> implements Coor
             };
             run(i, () -> part.askAll(access, step, one));
         }
+    }
+
+    /** Of each shard. Unlike a question it waits for no commit; {@code look} must change nothing. */
+    public <R> List<CompletableFuture<List<Glimpse<R>>>> glimpse(Function<? super S, R> look) {
+        return parts.stream().map(part -> part.glimpse(look)).toList();
     }
 
     private void run(int index, Runnable task) {

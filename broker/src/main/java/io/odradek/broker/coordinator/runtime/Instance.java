@@ -11,6 +11,7 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,7 @@ final class Instance<S extends ReplicatedState> {
     private boolean appending;
     private boolean turnEnds;
     private int loads;
+    private long loadNanos;
     private long againNanos = AGAIN_MIN_NANOS;
 
     /**
@@ -87,12 +89,14 @@ final class Instance<S extends ReplicatedState> {
     // ------------------------------------------------------------------ life
 
     void load() {
+        long begun = shard.nanoTime();
         Loading<S> loading = new Loading<>(shard, io, partition, kind, settings.loadBytes(), new Loading.Listener<>() {
             @Override
             public void loaded(S machine, Loading<S> statistics) {
                 // Fifty empty ones at once are no news.
                 LOG.atLevel(statistics.isEmpty() ? Level.DEBUG : Level.INFO)
                         .log("Loaded the coordinator of {}: {}.", name(), statistics);
+                loadNanos = shard.nanoTime() - begun;
                 serve(machine);
             }
 
@@ -130,6 +134,14 @@ final class Instance<S extends ReplicatedState> {
         appendedEnd = partition.logEndOffset();
         phase = new Phase.Serves<>(machine);
         step(machine, out -> machine.loaded(image.get(), now(), out));
+    }
+
+    <R> Glimpse<R> glimpse(Function<? super S, R> look) {
+        return switch (phase) {
+            case Phase.Serves<S>(S machine) -> new Glimpse<>(Glimpse.State.ACTIVE, loadNanos, look.apply(machine));
+            case Phase.Loads<S> _ -> new Glimpse<>(Glimpse.State.LOADING, 0, null);
+            case Phase.Broken<S> _, Phase.Over<S> _ -> new Glimpse<>(Glimpse.State.FAILED, 0, null);
+        };
     }
 
     private String name() {

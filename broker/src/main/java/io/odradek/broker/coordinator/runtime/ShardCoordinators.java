@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinators of one kind on one shard. Confined to it. */
@@ -102,6 +104,15 @@ final class ShardCoordinators<S extends ReplicatedState> implements LeadershipLi
         for (Instance<S> instance : all) {
             instance.ask(access, step, gathering.next());
         }
+    }
+
+    /** From any thread. */
+    <R> CompletableFuture<List<Glimpse<R>>> glimpse(Function<? super S, R> look) {
+        return CompletableFuture.supplyAsync(
+                () -> instances.values().stream()
+                        .map(instance -> instance.glimpse(look))
+                        .toList(),
+                shard::execute);
     }
 
     /** Answers of several coordinators on one shard. */

@@ -18,6 +18,7 @@ import io.odradek.log.partition.Retention;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     private long newsWatermark;
     private long newsStable;
     private long newsEnd;
+    private long leadersWatermark;
     private long checkpointed = -1;
     private boolean closed;
     private boolean followerThrottled;
@@ -142,6 +144,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     }
 
     private void roleEnded() {
+        leadersWatermark = 0;
         leadership.ends();
         transactions.roleEnded();
         acks.roleEnded();
@@ -231,7 +234,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     private boolean mayWrite(AppendBatch batch, AppendBatch.Item item) {
         ErrorCode gate = replica.appendGate(batch.acks() == -1);
         if (gate != ErrorCode.NONE) {
-            traffic.refused();
+            traffic.refused(gate, item.records().remaining());
             shared.newcomers().refused(key, item.records(), log::lastSequence);
             batch.answer(item.index(), refusal(gate));
         }
@@ -260,13 +263,14 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
                 case AppendOutcome.Duplicate(long first, long last, long timeMs) ->
                     acks.await(batch, item.index(), first, last, timeMs);
                 case AppendOutcome.Rejected rejected -> {
-                    traffic.refused();
+                    traffic.refused(
+                            Rejections.code(rejected.reason()), item.records().remaining());
                     batch.answer(
                             item.index(), AppendAnswer.rejected(rejected, replica.leader(), replica.leaderEpoch()));
                 }
             }
         } catch (LogException e) {
-            traffic.refused();
+            traffic.refused(ErrorCode.KAFKA_STORAGE_ERROR, item.records().remaining());
             batch.answer(item.index(), refusal(ErrorCode.KAFKA_STORAGE_ERROR));
             shard.disk().logFailed(access, e);
         }
@@ -458,6 +462,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         if (!replica.leaderWatermark(epoch, highWatermark)) {
             return;
         }
+        leadersWatermark = highWatermark;
         if (leaderLogStart > log.logStartOffset()
                 && leaderLogStart <= Math.min(replica.highWatermark(), log.logEndOffset())) {
             advanceLogStart(leaderLogStart);
@@ -530,6 +535,25 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         replica.logChanged(shard.now());
         settle();
         shared.progressed().accept(key);
+    }
+
+    /** How it is now, for who watches. */
+    public ReplicaFigures figures() {
+        return new ReplicaFigures(
+                topic(),
+                key,
+                log.directory(),
+                replica.leader(),
+                replica.isr().size(),
+                log.logStartOffset(),
+                log.logEndOffset(),
+                log.segmentCount(),
+                log.producerCount(),
+                newsWatermark - newsStable,
+                replica.isFollower()
+                        ? OptionalLong.of(Math.max(0, leadersWatermark - log.logEndOffset()))
+                        : OptionalLong.empty(),
+                compaction.hasFailed());
     }
 
     /** What is written down of it as of now. */

@@ -64,6 +64,10 @@ final class PartitionCleaning {
         return rules != null && !failed && !stopped;
     }
 
+    boolean hasFailed() {
+        return failed;
+    }
+
     boolean isRunning() {
         return whenEnded != null;
     }

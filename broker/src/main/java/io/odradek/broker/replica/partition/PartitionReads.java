@@ -72,6 +72,7 @@ final class PartitionReads {
     }
 
     PartitionRead read(FetchWatch.Order order) {
+        traffic.fetched();
         if (!watches.attach(order.watch())) {
             return PartitionRead.failed(ErrorCode.REPLICA_NOT_AVAILABLE, replica.leader(), replica.leaderEpoch());
         }
@@ -171,6 +172,7 @@ final class PartitionReads {
                 case ReadOutcome.OutOfRange _ -> answer(ErrorCode.OFFSET_OUT_OF_RANGE, null, null, order, false);
             };
         } catch (LogException e) {
+            traffic.unreadable();
             shard.disk().logFailed(partition, e);
             return answer(ErrorCode.KAFKA_STORAGE_ERROR, null, null, order, false);
         }

@@ -9,7 +9,9 @@ import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,7 @@ public final class ShardDisk {
     private final Executor io;
     private final Executor deletions;
     private final LogDirectories directories;
+    private volatile @Nullable LongConsumer flushNanos;
 
     public ShardDisk(Shard shard, Executor io, Deletions deletions, LogDirectories directories) {
         this.shard = shard;
@@ -56,9 +59,23 @@ public final class ShardDisk {
             return;
         }
         io.execute(() -> {
-            task.run();
+            timed(task);
             shard.execute(() -> ended.accept(task));
         });
+    }
+
+    /** From now on {@code nanos} is told, on I/O threads, how long each flush took. Thread-safe. */
+    public void timeFlushes(LongConsumer nanos) {
+        flushNanos = nanos;
+    }
+
+    private void timed(FlushTask task) {
+        @Nullable LongConsumer told = flushNanos;
+        long begun = told == null ? 0 : shard.nanoTime();
+        task.run();
+        if (told != null) {
+            told.accept(shard.nanoTime() - begun);
+        }
     }
 
     /** Tries again what a full disk refused. */

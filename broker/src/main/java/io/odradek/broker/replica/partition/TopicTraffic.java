@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,10 @@ public final class TopicTraffic {
      * @param copiedOut batches for followers
      * @param writes tries to write a batch
      * @param failedWrites those that were refused
+     * @param faultyWrites of these, those that Apache Kafka calls failed: not for their leader, size, checksum or disk
+     * @param oversizedBytes batches that were refused as too large
+     * @param fetches times a partition was read for a fetch
+     * @param failedFetches those in which its log could not be read
      */
     public record Sums(
             long messagesIn,
@@ -25,8 +30,12 @@ public final class TopicTraffic {
             long copiedIn,
             long copiedOut,
             long writes,
-            long failedWrites) {
-        public static final Sums NONE = new Sums(0, 0, 0, 0, 0, 0, 0);
+            long failedWrites,
+            long faultyWrites,
+            long oversizedBytes,
+            long fetches,
+            long failedFetches) {
+        public static final Sums NONE = new Sums(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
         public Sums plus(Sums other) {
             return new Sums(
@@ -36,7 +45,11 @@ public final class TopicTraffic {
                     copiedIn + other.copiedIn,
                     copiedOut + other.copiedOut,
                     writes + other.writes,
-                    failedWrites + other.failedWrites);
+                    failedWrites + other.failedWrites,
+                    faultyWrites + other.faultyWrites,
+                    oversizedBytes + other.oversizedBytes,
+                    fetches + other.fetches,
+                    failedFetches + other.failedFetches);
         }
     }
 
@@ -48,6 +61,10 @@ public final class TopicTraffic {
     private long copiedOut;
     private long writes;
     private long failedWrites;
+    private long faultyWrites;
+    private long oversizedBytes;
+    private long fetches;
+    private long failedFetches;
 
     /** How many partitions of the topic are here. */
     int partitions;
@@ -68,11 +85,30 @@ public final class TopicTraffic {
         }
     }
 
-    void refused() {
+    void refused(ErrorCode why, int bytes) {
         writes++;
         failedWrites++;
+        switch (why) {
+            case MESSAGE_TOO_LARGE -> oversizedBytes += bytes;
+            case NOT_LEADER_OR_FOLLOWER, RECORD_LIST_TOO_LARGE, CORRUPT_MESSAGE, KAFKA_STORAGE_ERROR -> {}
+            default -> faultyWrites++;
+        }
         if (all != null) {
-            all.refused();
+            all.refused(why, bytes);
+        }
+    }
+
+    void fetched() {
+        fetches++;
+        if (all != null) {
+            all.fetched();
+        }
+    }
+
+    void unreadable() {
+        failedFetches++;
+        if (all != null) {
+            all.unreadable();
         }
     }
 
@@ -95,6 +131,17 @@ public final class TopicTraffic {
     }
 
     Sums sums() {
-        return new Sums(messagesIn, bytesIn, bytesOut, copiedIn, copiedOut, writes, failedWrites);
+        return new Sums(
+                messagesIn,
+                bytesIn,
+                bytesOut,
+                copiedIn,
+                copiedOut,
+                writes,
+                failedWrites,
+                faultyWrites,
+                oversizedBytes,
+                fetches,
+                failedFetches);
     }
 }

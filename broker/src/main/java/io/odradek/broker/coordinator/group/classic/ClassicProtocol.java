@@ -38,10 +38,11 @@ public final class ClassicProtocol {
     private final Syncs syncs;
     private final Leaves leaves;
 
-    public ClassicProtocol(GroupSettings.Classic settings, Groups groups, Timers timers, RandomGenerator random) {
+    public ClassicProtocol(
+            GroupSettings.Classic settings, Groups groups, Timers timers, RandomGenerator random, Runnable rebalances) {
         this.settings = settings;
         this.groups = groups;
-        this.rebalance = new Rebalance(settings.initialRebalanceDelayMs(), timers);
+        this.rebalance = new Rebalance(settings.initialRebalanceDelayMs(), timers, rebalances);
         this.joins = new Joins(settings, random, rebalance);
         this.syncs = new Syncs(rebalance);
         this.leaves = new Leaves(rebalance);

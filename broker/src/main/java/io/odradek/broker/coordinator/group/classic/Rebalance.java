@@ -21,8 +21,10 @@ final class Rebalance {
     private final int gatheringMs;
     private final Timers timers;
     private final Sessions sessions;
+    private final Runnable completed;
 
-    Rebalance(int gatheringMs, Timers timers) {
+    Rebalance(int gatheringMs, Timers timers, Runnable completed) {
+        this.completed = completed;
         this.gatheringMs = gatheringMs;
         this.timers = timers;
         this.sessions = new Sessions(timers, this::sessionExpired);
@@ -41,6 +43,7 @@ final class Rebalance {
     }
 
     private void begin(ClassicGroup group, Now now, Effects out) {
+
         boolean gathers = group.state() == ClassicState.EMPTY && gatheringMs > 0;
         refuseSyncs(group, now, out);
         endSyncing(group);
@@ -95,10 +98,12 @@ final class Rebalance {
         timers.cancel(new JoinDeadline(group.groupId()));
         group.gatheringSinceMs = OptionalLong.empty();
         group.nextGeneration(now.wallMs());
+
         if (group.isEmpty()) {
             ClassicGroupRecord.write(group, out);
         } else {
             announce(group, now, out);
+            completed.run();
         }
     }
 

@@ -18,8 +18,11 @@ import java.util.function.ToIntFunction;
 /** Commits offsets. Whether the member may commit was asked before. */
 public final class OffsetCommits {
     private final int metadataMax;
+    private final Runnable committed;
 
-    public OffsetCommits(GroupSettings.Offsets settings) {
+    /** @param committed told of each offset */
+    public OffsetCommits(GroupSettings.Offsets settings, Runnable committed) {
+        this.committed = committed;
         this.metadataMax = settings.metadataMaxBytes();
     }
 
@@ -58,6 +61,7 @@ public final class OffsetCommits {
                 expireTimestampMs,
                 topic.topicId());
         out.append(offset.record(new OffsetCommitKey(groupId, topic.name(), partition.partitionIndex())));
+        committed.run();
         return ErrorCode.NONE;
     }
 

@@ -103,6 +103,14 @@ public final class OffsetTable {
         return of(groupId).getOrDefault(topic, Map.of()).get(partition);
     }
 
+    /** How many offsets are committed. */
+    public long size() {
+        return byGroup.values().stream()
+                .flatMap(topics -> topics.values().stream())
+                .mapToLong(Map::size)
+                .sum();
+    }
+
     /** By topic and partition; a view. */
     public Map<String, Map<Integer, CommittedOffset>> of(String groupId) {
         return Collections.unmodifiableMap(byGroup.getOrDefault(groupId, Map.of()));

@@ -1,0 +1,52 @@
+package io.odradek.broker.metrics;
+
+import io.odradek.broker.config.NodePlan;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.Properties;
+
+/** For MBeans: which node this is, of which release, and since when. Thread-safe. */
+public final class IdentityMetrics implements MultiCollector {
+    private final MetricSnapshots always;
+
+    public IdentityMetrics(NodePlan plan, String clusterId) {
+        Families shown = new Families();
+        Labels id = Labels.of("id", String.valueOf(plan.nodeId()));
+        long startMs = ManagementFactory.getRuntimeMXBean().getStartTime();
+        shown.gauge("kafka_server_app_info_start_time_ms", "Start", startMs);
+        shown.gauges("kafka_server_app_info_starttimems", "Start", Map.of(id, (double) startMs));
+        String version = version();
+        shown.text("kafka_server_app_info_version", "Release", Labels.EMPTY, version);
+        shown.text("kafka_server_app_info_version_by_id", "Release", id, version);
+        if (plan.broker()) {
+            shown.text("kafka_server_kafkaserver_clusterid", "Cluster", Labels.EMPTY, clusterId);
+        }
+        if (plan.controller()) {
+            shown.text("kafka_server_controllerserver_clusterid", "Cluster", Labels.EMPTY, clusterId);
+        }
+        always = shown.snapshots();
+    }
+
+    private static String version() {
+        Properties built = new Properties();
+        try (var in =
+                IdentityMetrics.class.getResourceAsStream("/META-INF/maven/io.odradek/odradek-broker/pom.properties")) {
+            if (in != null) {
+                built.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return built.getProperty("version", "unknown");
+    }
+
+    @Override
+    public MetricSnapshots collect() {
+        return always;
+    }
+}
