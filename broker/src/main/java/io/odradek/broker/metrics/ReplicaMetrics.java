@@ -11,6 +11,7 @@ import io.odradek.controller.image.config.TopicKeys;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +84,8 @@ public final class ReplicaMetrics implements MultiCollector {
                 "kafka_log_logcleanermanager_uncleanable_partitions_count",
                 "Logs that compaction has given up",
                 Families.each(directories, state -> (double) all.stream()
-                        .filter(one -> one.uncleanable() && one.folder().startsWith(state.path()))
+                        .filter(one ->
+                                one.uncleanable() && Path.of(one.folder()).startsWith(state.path()))
                         .count()));
     }
 

@@ -542,7 +542,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         return new ReplicaFigures(
                 topic(),
                 key,
-                log.directory(),
+                String.valueOf(log.directory()),
                 replica.leader(),
                 replica.isr().size(),
                 log.logStartOffset(),

@@ -1,7 +1,6 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
@@ -16,7 +15,7 @@ import java.util.OptionalLong;
 public record ReplicaFigures(
         String topic,
         PartitionKey key,
-        Path folder,
+        String folder,
         int leader,
         int inSync,
         long start,
