@@ -99,21 +99,17 @@ public final class Node implements AutoCloseable {
     private void monitor(BrokerConfig config) throws StartupException {
         monitoring = new Monitoring(
                 config,
-                new NodeMetrics(plan.nodeId(), watch, broker, controller),
+                new NodeMetrics(plan, directories.clusterId(), watch, broker, controller),
                 new NodeHealth(
                         plan.nodeId(), broker == null ? null : broker.core(), controller == null ? null : voters));
     }
 
     private void hostTools(BrokerConfig config, Disk disk) {
-        if (broker == null) {
-            if (!config.get(OperationKeys.CONSOLE_LISTENER).isEmpty()) {
-                LOG.warn("There is no console on a node that is only a controller: set console.listener on a broker.");
-            }
-            return;
-        }
+
         HostedTools tools = new HostedTools(disk);
-        ConsolePort.open(config, plan, broker, tools, disk).ifPresent(console -> stopTools.add(console::close));
-        if (config.get(OperationKeys.BALANCE)) {
+        ConsolePort.open(config, plan, broker, controller, tools, disk)
+                .ifPresent(console -> stopTools.add(console::close));
+        if (broker != null && config.get(OperationKeys.BALANCE)) {
             stopTools.add(Balancing.start(config, plan.nodeId(), broker, tools));
         }
     }
