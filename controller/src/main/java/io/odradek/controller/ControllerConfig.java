@@ -35,6 +35,7 @@ import java.util.TreeMap;
  *     {@code metadata.log.max.record.bytes.between.snapshots} and {@code
  *     metadata.log.max.snapshot.interval.ms}; other keys are ignored
  * @param users who may authenticate by SCRAM when the cluster begins
+ * @param imported a {@code MetadataBatch} that the cluster begins with; empty unless it was imported
  */
 public record ControllerConfig(
         int nodeId,
@@ -46,7 +47,7 @@ public record ControllerConfig(
         long electionTimeoutMs,
         Patience patience,
         Map<String, String> staticConfigs,
-        InitialUsers users) {
+        InitialUsers users, ByteString imported) {
 
     /** For followers that lag a little: this part of what lies between two snapshots. */
     private static final int RETAINED_PART = 5;
@@ -55,7 +56,12 @@ public record ControllerConfig(
         staticConfigs = Collections.unmodifiableMap(new TreeMap<>(staticConfigs));
     }
 
-    RaftConfig raft() {
+    /** Of a cluster that was not imported. */
+public ControllerConfig(int nodeId, String clusterId, String listenHost, int listenPort, QuorumConfig quorum, Path metadataDir, long electionTimeoutMs, Patience patience, Map<String, String> staticConfigs, InitialUsers users) {
+this(nodeId, clusterId, listenHost, listenPort, quorum, metadataDir, electionTimeoutMs, patience, staticConfigs, users, ByteString.EMPTY);
+}
+
+RaftConfig raft() {
         RaftConfig raft = quorum.dynamic()
                 ? RaftConfig.dynamic(nodeId, quorum.directoryId(), quorum.voters(), metadataDir)
                 : RaftConfig.of(nodeId, quorum.voters(), metadataDir);
@@ -78,7 +84,7 @@ public record ControllerConfig(
         if (quorum.dynamic()) {
             features.put("kraft.version", 1);
         }
-        return new ControllerSettings(clusterId, staticConfigs, patience, features, credentials());
+        return new ControllerSettings(clusterId, staticConfigs, patience, features, credentials()).importing(imported);
     }
 
     private Map<ScramUser, ScramCredential> credentials() {

@@ -1,5 +1,6 @@
 package io.odradek.broker.app;
 
+import com.google.protobuf.ByteString;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
 import io.odradek.controller.ControllerConfig;
@@ -8,6 +9,7 @@ import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.state.Patience;
 import io.odradek.log.dir.InitialUsers;
+import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.WholeFile;
 import java.io.IOException;
@@ -64,7 +66,7 @@ final class ControllerRole {
                             config.get(NodeKeys.ELECTION_TIMEOUT_MS),
                             new Patience(config.get(NodeKeys.SESSION_TIMEOUT_MS), config.suspectTimeoutMs()),
                             config.given(),
-                            users(disk, plan.metadataDir())),
+                            users(disk, plan.metadataDir()), imported(disk, plan.metadataDir())),
                     disk,
                     encryption.controllers(),
                     fatal);
@@ -77,7 +79,11 @@ final class ControllerRole {
         }
     }
 
-    /** They count only where the cluster begins; then they can still be added. */
+    private static ByteString imported(Disk disk, Path directory) throws IOException {
+return TransferFiles.read(disk, directory.resolve(TransferFiles.INITIAL_METADATA)).map(ByteString::copyFrom).orElse(ByteString.EMPTY);
+}
+
+/** They count only where the cluster begins; then they can still be added. */
     private static InitialUsers users(Disk disk, Path directory) {
         try {
             return InitialUsers.read(disk, directory);

@@ -63,7 +63,7 @@ public final class Node implements AutoCloseable {
      */
     public static Node start(BrokerConfig config, Path configFile, Consumer<Throwable> fatal) throws StartupException {
         NodePlan plan = NodePlan.of(config);
-        Disk disk = ChosenDisk.open();
+        Disk disk = ChosenDisk.open(plan.logDirs());
         Directories directories = Directories.open(disk, plan, configFile);
         NativeLibraries.prepare(directories.ids().keySet());
         @Nullable ControllerNode controller = null;

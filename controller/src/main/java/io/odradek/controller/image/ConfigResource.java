@@ -41,7 +41,7 @@ public record ConfigResource(Type type, String name) {
     private static final Pattern OF_LATER_TYPE = Pattern.compile("(?s)(\\d{1,9})/(.*)");
 
     /** Whose config it is; empty for types this version has no configs for. */
-    static Optional<ConfigResource> of(ConfigRecord record) {
+    public static Optional<ConfigResource> of(ConfigRecord record) {
         String name = record.getResourceName();
         Matcher later = OF_LATER_TYPE.matcher(name);
         return record.getResourceType() == Type.BROKER.code && later.matches()

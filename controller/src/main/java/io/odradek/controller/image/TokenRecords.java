@@ -17,7 +17,7 @@ public final class TokenRecords {
 
     private TokenRecords() {}
 
-    static boolean isToken(ConfigRecord record) {
+    public static boolean isToken(ConfigRecord record) {
         return record.getResourceType() == ConfigResource.Type.BROKER.code()
                 && record.getResourceName().startsWith(BROKER);
     }

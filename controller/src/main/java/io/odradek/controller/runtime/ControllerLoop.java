@@ -45,6 +45,8 @@ public final class ControllerLoop implements StateMachine {
     /** Memory for changes that readers who lag a little, or reconnect, need. */
     private static final int RECENT_BYTES = 32 << 20;
 
+private static final long BOOTSTRAP_AGAIN_NANOS = 100_000_000;
+
     private final Shard shard;
     private final ControllerSettings settings;
     private final RandomGenerator random;
@@ -181,8 +183,15 @@ public final class ControllerLoop implements StateMachine {
      * Decides {@code command} now; {@code answer} runs on the shard once the outcome is certain.
      */
     public <R> void submit(Command<R> command, Consumer<Answer<R>> answer) {
-        submit(command, _ -> List.of(), answer);
-    }
+        admit(command, _ -> List.of(), answer);
+}
+
+/** Nothing is decided on a part of what was imported. */
+private <R> void admit(Command<R> command, Function<R, List<Answered>> answered, Consumer<Answer<R>> answer) {
+if (state != null && !settings.imported().isEmpty() && state.image().clusterId().isEmpty()) {
+answer.accept(new Answer.Busy<>());
+} else { submit(command, answered, answer); }
+}
 
     /**
      * {@link #submit} for what its sender may ask again: decided once, and answered alike each
@@ -200,9 +209,7 @@ public final class ControllerLoop implements StateMachine {
         if (state != null && !once.isFirst(asked, again)) {
             return;
         }
-        submit(
-                command,
-                reply -> List.of(Answered.newBuilder()
+        admit(command, reply -> List.of(Answered.newBuilder()
                         .setRequestId(Uuids.toProto(asked.id()))
                         .setAnswer(kept.apply(reply))
                         .build()),
@@ -387,11 +394,14 @@ public final class ControllerLoop implements StateMachine {
         term = newTerm;
         lastIndex = raft().status().lastIndex();
         state = new ControllerState(committed, settings, random, nowMs());
-        submit(ControllerState.bootstrap(), this::bootstrapped);
+        bootstrap();
         List.copyOf(listeners).forEach(l -> l.gained(newTerm));
     }
 
-    private void bootstrapped(Answer<Boolean> answer) {
+    private void bootstrap() { submit(ControllerState.bootstrap(), _ -> List.of(), this::bootstrapped); }
+
+private void bootstrapped(Answer<Boolean> answer) {
+if (answer instanceof Answer.Busy<Boolean>) { var _ = shard.schedule(this::bootstrap, BOOTSTRAP_AGAIN_NANOS); }
         if (answer instanceof Answer.Failed<Boolean>(String message)) {
             throw new IllegalStateException(message);
         }

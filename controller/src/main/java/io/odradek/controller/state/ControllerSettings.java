@@ -1,5 +1,6 @@
 package io.odradek.controller.state;
 
+import com.google.protobuf.ByteString;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.TokenSecret;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  * @param users its first credentials
  * @param batchBytes where a command that may be several batches begins another; far below what an
  *     entry of the log may hold
+ * @param imported a {@code MetadataBatch} that the cluster begins with; empty unless it was imported
  */
 public record ControllerSettings(
         String clusterId,
@@ -29,7 +31,7 @@ public record ControllerSettings(
         Patience patience,
         Map<String, Integer> features,
         Map<ScramUser, ScramCredential> users,
-        int batchBytes) {
+        int batchBytes, ByteString imported) {
     private static final int BATCH_BYTES = 1 << 20;
     private static final long LEADER_RETURN_DELAY_MS = 5_000;
 
@@ -48,8 +50,12 @@ public record ControllerSettings(
             Patience patience,
             Map<String, Integer> features,
             Map<ScramUser, ScramCredential> users) {
-        this(clusterId, staticConfigs, patience, features, users, BATCH_BYTES);
-    }
+        this(clusterId, staticConfigs, patience, features, users, BATCH_BYTES, ByteString.EMPTY);
+}
+
+public ControllerSettings importing(ByteString batch) {
+return new ControllerSettings(clusterId, staticConfigs, patience, features, users, batchBytes, batch);
+}
 
     public static ControllerSettings of(String clusterId, Map<String, String> staticConfigs) {
         return new ControllerSettings(

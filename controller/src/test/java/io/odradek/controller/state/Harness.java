@@ -3,6 +3,7 @@ package io.odradek.controller.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.google.protobuf.ByteString;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
@@ -58,7 +59,7 @@ final class Harness {
     Harness(Map<String, String> staticConfigs, RandomGenerator random, int batchBytes) {
         ControllerSettings defaults = ControllerSettings.of(CLUSTER_ID, staticConfigs);
         this.settings = new ControllerSettings(
-                CLUSTER_ID, staticConfigs, defaults.patience(), defaults.features(), Map.of(), batchBytes);
+                CLUSTER_ID, staticConfigs, defaults.patience(), defaults.features(), Map.of(), batchBytes, ByteString.EMPTY);
         this.random = random;
         this.state = new ControllerState(ClusterImage.EMPTY, settings, random, nowMs);
         run(ControllerState.bootstrap());

@@ -46,7 +46,10 @@ public final class ApacheDirectory {
      * or two where the directory is ours, and changes nothing.
      */
     public static Optional<String> refusal(Disk disk, Path directory) throws IOException {
-        Path file = MetaProperties.fileIn(directory);
+        if (TransferFiles.isInterrupted(disk, directory)) {
+return Optional.of("The directory %s was left by a kafka-storage.sh import or export that did not come to its end: run that command again.".formatted(directory));
+}
+Path file = MetaProperties.fileIn(directory);
         boolean formatted = disk.exists(file);
         if (formatted && ZOOKEEPER_ERA.matcher(SmallFile.read(disk, file)).find()) {
             return Optional.of(ofZooKeeperEra(directory));
@@ -75,7 +78,8 @@ public final class ApacheDirectory {
         return ("The directory %s holds the data of %s, which cannot be opened here; nothing in it was touched."
                         + " Start this node on a new, empty directory (log.dirs, metadata.log.dir), and copy the topics from"
                         + " the old cluster while Apache Kafka still runs it: with a consumer and a producer, or with"
-                        + " MirrorMaker 2, Apache's connect-mirror-maker.sh.")
+                        + " MirrorMaker 2, connect-mirror-maker.sh. Or take the stopped cluster over as it is:"
++ " kafka-storage.sh import.")
                 .formatted(directory, whose);
     }
 

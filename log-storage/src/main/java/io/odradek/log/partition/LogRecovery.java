@@ -44,6 +44,7 @@ final class LogRecovery {
     private final Set<Long> indexed = new HashSet<>();
     private final List<Segment> scanned = new ArrayList<>();
     private @Nullable Segment loose;
+private long importedTo = -1;
 
     /** The topic of a log that begins. */
     private @Nullable UUID newOwner;
@@ -154,6 +155,7 @@ final class LogRecovery {
             SegmentFiles.offset(file, SegmentFiles.LOG).ifPresent(bases::add);
             SegmentFiles.offset(file, SegmentFiles.OFFSET_INDEX).ifPresent(offsetIndexes::add);
             SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(parts.snapshots::found);
+importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo);
             if (file.endsWith(Truncation.MARK)) {
                 parts.truncation.found();
             }
@@ -298,7 +300,8 @@ final class LogRecovery {
             if (next == null) {
                 break;
             }
-            if (damage != null || next != segment.nextOffset()) {
+            boolean joins = next == segment.nextOffset() || (next > segment.nextOffset() && next <= importedTo);
+if (damage != null || !joins) {
                 LOG.warn(
                         "{}: removing what follows offset {}: the bytes before it were lost",
                         directory,

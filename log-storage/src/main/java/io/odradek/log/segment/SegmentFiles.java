@@ -14,6 +14,9 @@ public final class SegmentFiles {
     public static final String TRANSACTION_INDEX = ".txnindex";
     public static final String PRODUCER_SNAPSHOT = ".snapshot";
 
+    /** An empty file: Apache Kafka wrote the segments below its offset, and its compaction leaves gaps between them. */
+    public static final String IMPORTED = ".imported";
+
     /** Behind a suffix above: a compacted copy that is not part of the log yet. */
     public static final String CLEANED = ".cleaned";
 

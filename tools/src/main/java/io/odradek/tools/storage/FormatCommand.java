@@ -106,7 +106,7 @@ final class FormatCommand extends Tool {
     }
 
     /** Any printable word is a cluster id, as for Apache Kafka; it is compared as text. */
-    private static void requireUsable(String clusterId) {
+    static void requireUsable(String clusterId) {
         if (!clusterId.matches("[\\x21-\\x7e&&[^\\\\]]+") || clusterId.startsWith("-")) {
             throw new Failure(
                     "The cluster id '%s' is not usable: it must be one word of ASCII letters, digits and signs; kafka-storage.sh random-uuid makes one"

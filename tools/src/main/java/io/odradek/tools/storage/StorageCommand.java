@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 /** {@code kafka-storage.sh}. */
 @Command(
         name = "kafka-storage.sh",
-        description = "Makes ids and formats a node's log directories.",
+        description = "Makes ids; formats, imports and exports a node's log directories.",
         subcommands = {
             InfoCommand.class,
-            FormatCommand.class,
+            FormatCommand.class, ImportCommand.class, ExportCommand.class,
             VersionMappingCommand.class,
             FeatureDependenciesCommand.class,
             RandomUuidCommand.class
@@ -23,6 +23,6 @@ public final class StorageCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Say what to do: info, format, version-mapping, feature-dependencies or random-uuid");
+        throw usage("Say what to do: info, format, import, export, version-mapping, feature-dependencies or random-uuid");
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.wire.generator;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * {@code Main <today's kafka-clients.jar> <yesterday's kafka-clients.jar>
- * <kafka-group-coordinator.jar> <kafka-transaction-coordinator.jar> <folder for sources>}
+ * <kafka-group-coordinator.jar> <kafka-transaction-coordinator.jar> <kafka-metadata.jar> <folder for sources>}
  */
 final class Main {
     private Main() {}
@@ -22,7 +23,18 @@ final class Main {
         SortedMap<String, String> sources = sources(specs(Path.of(args[0]), Path.of(args[1])));
         addRecords("GroupRecords", "__consumer_offsets", Path.of(args[2]), sources);
         addRecords("TransactionRecords", "__transaction_state", Path.of(args[3]), sources);
-        write(Path.of(args[4]), sources);
+        addMetadata(Path.of(args[4]), sources);
+        write(Path.of(args[5]), sources);
+    }
+
+    /** Under names of their own, for our metadata log has a TopicRecord, too. */
+    private static void addMetadata(Path jar, SortedMap<String, String> sources) throws IOException {
+        Map<String, Spec> records = new TreeMap<>();
+        SpecJar.read(jar, "common/metadata/").forEach((spec, json) -> {
+            String name = "Kraft" + spec.replaceFirst("Record$", "");
+            records.put(name, Merge.today(((ObjectNode) json).put("name", name)));
+        });
+        addSources(records, sources);
     }
 
     private static void addRecords(String name, String topic, Path jar, SortedMap<String, String> sources)

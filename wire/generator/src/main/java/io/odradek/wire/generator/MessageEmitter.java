@@ -69,7 +69,10 @@ final class MessageEmitter {
                     .line("}")
                     .blank();
         }
-        top.members();
+        if (spec.kind() == Spec.Kind.METADATA) {
+java.line("public static final short TYPE = " + spec.apiKey() + ";").blank();
+}
+top.members();
         for (Struct inner : spec.inner()) {
             StructEmitter emitter = new StructEmitter(java, spec, inner);
             java.blank().line("public record " + inner.name() + "(" + emitter.components() + ") {");
@@ -96,7 +99,7 @@ final class MessageEmitter {
         return switch (spec.kind()) {
             case REQUEST -> "Request";
             case RESPONSE -> "Response";
-            case HEADER, DATA -> "Message";
+            case HEADER, DATA, METADATA -> "Message";
             case COORDINATOR_KEY -> "CoordinatorKey";
             case COORDINATOR_VALUE -> "CoordinatorValue";
         };

@@ -22,10 +22,14 @@ final class SpecJar {
 
     /** All specifications by message name. */
     static SortedMap<String, JsonNode> read(Path jar) throws IOException {
+return read(jar, FOLDER);
+}
+
+static SortedMap<String, JsonNode> read(Path jar, String folder) throws IOException {
         SortedMap<String, JsonNode> specs = new TreeMap<>();
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : (Iterable<ZipEntry>) zip.stream().map(ZipEntry.class::cast)::iterator) {
-                if (!entry.getName().startsWith(FOLDER) || !entry.getName().endsWith(".json")) {
+                if (!entry.getName().startsWith(folder) || !entry.getName().endsWith(".json")) {
                     continue;
                 }
                 try (InputStream in = zip.getInputStream(entry)) {
@@ -35,7 +39,7 @@ final class SpecJar {
             }
         }
         if (specs.isEmpty()) {
-            throw new IOException("no " + FOLDER + "*.json in " + jar);
+            throw new IOException("no " + folder + "*.json in " + jar);
         }
         return specs;
     }

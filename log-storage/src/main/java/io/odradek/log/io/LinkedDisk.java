@@ -1,0 +1,154 @@
+package io.odradek.log.io;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The real disk under an imported node, whose files are hard links to those of the original. Neither side sees what the
+ * other appends: a file that has another name is copied before it is first changed, and a segment with a {@link #pin}
+ * ends there, however long its file grows. Thread-safe: names change under one lock, which is not held while bytes are copied.
+ */
+public final class LinkedDisk extends WrappedDisk {
+
+    private static final String SEGMENT = ".log";
+    private static final String PIN = ".length";
+    private static final int PIN_BYTES_MAX = 32;
+
+    /** By inode: all who have a file open move to its copy together. */
+    private final Map<Object, LinkedFile> open = new HashMap<>();
+
+    private final Disk real;
+
+    public LinkedDisk(Disk real) {
+        super(real);
+        this.real = real;
+    }
+
+    /** Durably lets {@code segment} end after so many bytes, without touching its file. */
+    public void pin(Path segment, long bytes) throws IOException {
+        WholeFile.replace(real, pinOf(segment), StandardCharsets.UTF_8.encode(bytes + "\n"));
+    }
+
+    public boolean isPinned(Path path) throws IOException {
+        return path.toString().endsWith(SEGMENT) && real.exists(pinOf(path));
+    }
+
+    private static Path pinOf(Path segment) {
+        return segment.resolveSibling(segment.getFileName() + PIN);
+    }
+
+    @Override
+    public DiskFile open(Path path, Mode mode) throws IOException {
+        if (!Files.isRegularFile(path)) {
+            if (mode == Mode.CREATE) {
+                unpin(path); // A crash may have come between the deletion of a segment and that of its pin.
+            }
+            return real.open(path, mode);
+        }
+        if (!isPinned(path) && (int) Files.getAttribute(path, "unix:nlink") == 1 && !isOpen(inode(path))) {
+            return real.open(path, mode);
+        }
+        return share(path);
+    }
+
+    private synchronized boolean isOpen(Object inode) {
+        return open.containsKey(inode);
+    }
+
+    private synchronized DiskFile share(Path path) throws IOException {
+        Object inode = inode(path);
+        LinkedFile file = open.get(inode);
+        if (file == null || !file.retain()) {
+            long length = length(path);
+            file = new LinkedFile(real, path, length, new LinkedFile.Names() {
+                @Override
+                public void exchange(Path copy) throws IOException {
+                    replace(path, inode, copy);
+                }
+
+                @Override
+                public void closed(LinkedFile closed) {
+                    forget(inode, closed);
+                }
+            });
+            open.put(inode, file);
+        }
+        return file.handle();
+    }
+
+    private synchronized void forget(Object inode, LinkedFile file) {
+        open.remove(inode, file);
+    }
+
+    private long length(Path path) throws IOException {
+        Optional<ByteBuffer> pin = WholeFile.read(real, pinOf(path), PIN_BYTES_MAX);
+        try {
+            return pin.isEmpty() ? Long.MAX_VALUE : Long.parseLong(StandardCharsets.UTF_8.decode(pin.get()).toString().strip());
+        } catch (NumberFormatException e) {
+            throw new BlockedPathException(pinOf(path), "it should hold the length of its segment, in bytes", e);
+        }
+    }
+
+    private static Object inode(Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+    }
+
+    private synchronized void replace(Path path, Object inode, Path copy) throws IOException {
+        open.remove(inode);
+        if (!real.exists(path) || !inode(path).equals(inode)) {
+            real.delete(copy); // Deleted or compacted meanwhile: it must not come back.
+            return;
+        }
+        real.rename(copy, path);
+        syncFolder(path);
+        unpin(path);
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        unpin(to);
+        synchronized (this) {
+            real.rename(from, to);
+        }
+        unpin(from);
+    }
+
+    @Override
+    public void delete(Path path) throws IOException {
+        // Freeing a large file takes long, and happens when its last handle closes: outside the lock.
+        try (DiskFile _ = held(path)) {
+            synchronized (this) {
+                real.delete(path);
+            }
+        }
+        unpin(path);
+    }
+
+    private @Nullable DiskFile held(Path path) {
+        try {
+            return Files.isRegularFile(path) ? real.open(path, Mode.READ) : null;
+        } catch (IOException e) {
+            return null; // It can be deleted all the same.
+        }
+    }
+
+    private void unpin(Path path) throws IOException {
+        if (isPinned(path)) {
+            real.delete(pinOf(path));
+            syncFolder(path);
+        }
+    }
+
+    private void syncFolder(Path file) throws IOException {
+        real.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    }
+}

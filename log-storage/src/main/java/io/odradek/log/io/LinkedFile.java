@@ -1,0 +1,162 @@
+package io.odradek.log.io;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file of a {@link LinkedDisk} that is somebody else's, too: opened for reading only, and exchanged for a copy at the
+ * first change. Thread-safe: one thread copies, readers go on meanwhile.
+ */
+final class LinkedFile implements DiskFile {
+
+    /** What the disk does for it. */
+    interface Names {
+        /** Durably puts {@code copy} in the file's place. */
+        void exchange(Path copy) throws IOException;
+
+        void closed(LinkedFile file);
+    }
+
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    private final Disk disk;
+    private final Path path;
+    private final long length;
+    private final Names names;
+    private final DiskFile shared;
+    private final AtomicInteger holders = new AtomicInteger(1);
+    private volatile @Nullable DiskFile own;
+
+    LinkedFile(Disk disk, Path path, long length, Names names) throws IOException {
+        this.disk = disk;
+        this.path = path;
+        this.length = length;
+        this.names = names;
+        this.shared = disk.open(path, Disk.Mode.READ);
+    }
+
+    /** False when the last holder has closed it. */
+    boolean retain() {
+        return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+    }
+
+    /** For one holder, who may close it more than once. */
+    DiskFile handle() {
+        AtomicBoolean closed = new AtomicBoolean();
+        return new WrappedDisk.File(this) {
+            @Override
+            public void close() throws IOException {
+                if (closed.compareAndSet(false, true)) {
+                    super.close();
+                }
+            }
+        };
+    }
+
+    private DiskFile current() {
+        return Objects.requireNonNullElse(own, shared);
+    }
+
+    @Override
+    public int read(ByteBuffer dst, long position) throws IOException {
+        DiskFile copy = own;
+        if (copy != null) {
+            return copy.read(dst, position);
+        }
+        if (position >= length) {
+            return -1;
+        }
+        int limit = dst.limit();
+        try {
+            return shared.read(dst.limit(dst.position() + (int) Math.min(dst.remaining(), length - position)), position);
+        } finally {
+            dst.limit(limit);
+        }
+    }
+
+    @Override
+    public long size() throws IOException {
+        DiskFile copy = own;
+        return copy != null ? copy.size() : Math.min(length, shared.size());
+    }
+
+    @Override
+    public void write(ByteBuffer src, long position) throws IOException {
+        owned(Long.MAX_VALUE).write(src, position);
+    }
+
+    @Override
+    public void write(ByteBuffer[] sources, long position) throws IOException {
+        owned(Long.MAX_VALUE).write(sources, position);
+    }
+
+    @Override
+    public void truncate(long size) throws IOException {
+        if (size < size()) {
+            owned(size).truncate(size);
+        }
+    }
+
+    private synchronized DiskFile owned(long bytesMax) throws IOException {
+        DiskFile copy = own;
+        if (copy != null) {
+            return copy;
+        }
+        Path draft = path.resolveSibling(path.getFileName() + ".copy.tmp");
+        copy = disk.open(draft, Disk.Mode.CREATE);
+        try {
+            fill(copy, Math.min(bytesMax, size()));
+            names.exchange(draft);
+        } catch (IOException e) {
+            copy.close();
+            disk.delete(draft);
+            throw e;
+        }
+        own = copy;
+        return copy;
+    }
+
+    private void fill(DiskFile copy, long bytes) throws IOException {
+        copy.truncate(0);
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, bytes));
+        for (long at = 0; at < bytes; at += chunk.limit()) {
+            if (shared.read(chunk.clear().limit((int) Math.min(CHUNK_BYTES, bytes - at)), at) < 0) {
+                throw new EOFException(path + " shrank while it was copied");
+            }
+            copy.write(chunk.flip(), at);
+        }
+        copy.sync();
+    }
+
+    @Override
+    public @Nullable FileChannel sendable() {
+        return current().sendable();
+    }
+
+    @Override
+    public void sync() throws IOException {
+        current().sync();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (holders.decrementAndGet() == 0) {
+            names.closed(this);
+            try (DiskFile _ = own) {
+                shared.close();
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return path.toString();
+    }
+}

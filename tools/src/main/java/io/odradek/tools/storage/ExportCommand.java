@@ -1,0 +1,20 @@
+package io.odradek.tools.storage;
+
+import io.odradek.tools.cli.Tool;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code kafka-storage.sh export}. */
+@Command(name = "export", description = "Write a stopped node's data so that Apache Kafka 4.4 starts on it.")
+final class ExportCommand extends Tool {
+
+    @Mixin
+    private final TransferOptions transfer = new TransferOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        transfer.run(true, List.of(), null, out());
+        return 0;
+    }
+}

@@ -1,0 +1,93 @@
+package io.odradek.tools.storage;
+
+import io.odradek.log.io.NioDisk;
+import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.transfer.NewNode;
+import io.odradek.tools.transfer.Transfer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The command line that import and export have in common. */
+final class TransferOptions {
+
+    @Option(names = {"-c", "--config"}, required = true, paramLabel = "<server.properties>", description = "The configuration that the node is going to have; its directories are new.")
+    @SuppressWarnings("NullAway.Init") // Required.
+    private Path config;
+
+    @Option(names = "--from", paramLabel = "<server.properties>", description = "The configuration that it had. Left out for a node that is new.")
+    private @Nullable Path from;
+
+    @Option(names = "--inventories", paramLabel = "<folder>", description = "Where --survey writes, and where the inventories of all nodes are read. A single node needs none.")
+    private @Nullable Path inventories;
+
+    @Option(names = "--survey", description = "First step: write this node's inventory, for all other nodes.")
+    private boolean survey;
+
+    @Option(names = "--dry-run", description = "List what would be taken over and what not; write nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--commit", description = "Last step, once the new cluster has proved itself: delete the original.")
+    private boolean commit;
+
+    @Option(names = "--nodes", split = "\\s*,\\s*", splitSynopsisLabel = ",", paramLabel = "<id>", description = "The nodes whose inventories must be there; else all that the metadata names.")
+    private final List<Integer> nodes = new ArrayList<>();
+
+    @Option(names = "--copy", description = "Copy segments instead of linking them, as to another file system.")
+    private boolean copy;
+
+    @Option(names = "--accept-loss", description = "Go on although acknowledged records may be lost.")
+    private boolean acceptLoss;
+
+    void run(boolean toApache, List<Path> described, @Nullable String clusterId, PrintWriter out) throws InterruptedException {
+        if (Stream.of(survey, dryRun, commit).filter(given -> given).count() > 1) {
+            throw new Failure("--survey, --dry-run and --commit are steps of their own: give one at a time.");
+        }
+        Transfer transfer = new Transfer(new NioDisk(), node(toApache), out);
+        try {
+            if (commit) {
+                transfer.commit(acceptLoss);
+            } else if (!survey) {
+                transfer.run(from, new Transfer.Cluster(inventories, nodes, described, clusterId), options());
+            } else if (inventories != null) {
+                transfer.survey(from, inventories);
+            } else {
+                throw new Failure("--survey needs --inventories, the folder to write to.");
+            }
+        } catch (IOException | ExecutionException e) {
+            throw new Failure(switch (Launcher.cause(e)) {
+                case AccessDeniedException denied -> "User %s has no permission for %s: run this as the owner of the node's files.".formatted(System.getProperty("user.name"), denied.getFile());
+                case FileSystemException failed when failed.getReason() == null -> "%s cannot be used (%s): check that path, and run this again.".formatted(failed.getFile(), failed.getClass().getSimpleName());
+                case Throwable other -> Launcher.sentence(other);
+            }, e);
+        }
+    }
+
+    private Set<Transfer.Option> options() {
+        return Arrays.stream(Transfer.Option.values()).filter(option -> switch (option) {
+            case DRY_RUN -> dryRun;
+            case COPY -> copy;
+            case ACCEPT_LOSS -> acceptLoss;
+        }).collect(Collectors.toSet());
+    }
+
+    private NewNode node(boolean apache) {
+        NodeSettings settings = NodeSettings.load(config);
+        NewNode.Controller controller = settings.controllerEndpoint()
+                .map(at -> new NewNode.Controller(settings.controllerListener(), at.host(), at.port(), !settings.staticVoters())).orElse(null);
+        List<Path> logDirs = settings.isBroker() || !apache ? settings.dataDirectories() : List.of();
+        return new NewNode(config, settings.nodeId(), settings.isBroker(), logDirs, settings.metadataDirectory(), controller, apache);
+    }
+}

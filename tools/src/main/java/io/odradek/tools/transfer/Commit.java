@@ -1,0 +1,108 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.log.dir.InitialVoters;
+import io.odradek.log.dir.MetaProperties;
+import io.odradek.log.dir.TransferFiles;
+import io.odradek.log.io.DirectoryLock;
+import io.odradek.log.io.Disk;
+import io.odradek.log.partition.CheckpointFile;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.tools.cli.Failure;
+import io.odradek.tools.transfer.plan.ClusterPlan;
+import io.odradek.tools.transfer.plan.Findings;
+import io.odradek.wire.control.inventory.Inventory;
+import io.odradek.wire.control.inventory.Origin;
+import io.odradek.wire.control.inventory.Receipt;
+import io.odradek.wire.control.inventory.StoredReplica;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Deletes of the original what was taken over. Its {@code meta.properties} are renamed first: nobody starts on half of it, and
+ * a commit that was interrupted knows that it has decided.
+ */
+record Commit(Disk disk, NewNode node, PrintWriter out) {
+
+    private static final String GIVEN_UP = "meta.properties.committed";
+    private static final List<String> BOOKKEEPING = List.of(OldNode.METADATA_LOG, CheckpointFile.RECOVERY_POINTS, CheckpointFile.HIGH_WATERMARKS,
+            CheckpointFile.CLEANED_OFFSETS, CheckpointFile.LOG_START_OFFSETS, Survey.CLEAN_SHUTDOWN, DirectoryLock.FILE_NAME, TransferFiles.RECEIPT,
+            TransferFiles.INITIAL_METADATA, InitialVoters.FILE_NAME, "bootstrap.checkpoint", ".served-offset", ".metadata-log-begun");
+
+    /** Coordinators write here as soon as the original runs, be it only to be compared. */
+    private static final Set<String> INTERNAL = Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+    void run(boolean acceptLoss) throws IOException {
+        NewDirectories directories = new NewDirectories(disk, node);
+        for (Path directory : node.directories()) {
+            if (directories.receipt(directory).isEmpty() || !disk.exists(MetaProperties.fileIn(directory))) {
+                throw new Failure("%s holds no finished %s: run it without --commit first, start the cluster and check it.".formatted(directory, node.verb()));
+            }
+        }
+        Path first = node.directories().getFirst();
+        Receipt receipt = directories.receipt(first).orElseThrow();
+        if (receipt.getMetadataDir().isEmpty()) {
+            out.println("This node is a new one: it has no original.");
+            return;
+        }
+        if ((receipt.getTaken().getOrigin() == Origin.ODRADEK) != node.apache()) {
+            throw new Failure("%s was not filled by an %s: --config names the node that stays.".formatted(first, node.verb()));
+        }
+        OldNode old = new OldNode(receipt.getLogDirsList().stream().map(Path::of).toList(), Path.of(receipt.getMetadataDir()), new Properties());
+        if (!receipt.getCommitted()) {
+            // The new directories may have been moved to where the old ones were.
+            directories.requireApartFrom(old);
+            try (Locks locks = new Locks()) {
+                locks.read(old.directories());
+                if (!disk.exists(old.directories().getFirst().resolve(GIVEN_UP))) {
+                    requireUnchanged(old, receipt.getTaken(), acceptLoss);
+                }
+                delete(old, receipt.getTaken());
+            }
+            TransferFiles.write(disk, first.resolve(TransferFiles.RECEIPT), receipt.toBuilder().setCommitted(true).build().toByteArray());
+        }
+        for (Path directory : old.directories()) {
+            disk.delete(directory.resolve(GIVEN_UP));
+            disk.list(directory).forEach(left -> out.println("Left, for it was not taken over: " + left));
+        }
+        out.printf("Committed: the original of node %d is deleted from %s.%n", node.id(), old.directories());
+    }
+
+    private void requireUnchanged(OldNode old, Inventory taken, boolean acceptLoss) throws IOException {
+        Inventory.Builder now = new Survey(disk, old, new Findings()).logs(node);
+        if (!now.getClusterId().equals(taken.getClusterId())) {
+            throw new Failure("%s belong to another cluster now, %s: there is nothing to commit.".formatted(old.directories(), now.getClusterId()));
+        }
+        Map<Partition, StoredReplica> before = taken.getReplicasList().stream().collect(Collectors.toMap(ClusterPlan::name, replica -> replica));
+        for (StoredReplica replica : now.getReplicasList()) {
+            StoredReplica then = before.getOrDefault(ClusterPlan.name(replica), replica);
+            boolean written = replica.getEndOffset() > then.getEndOffset() || (then.hasTopicId() && !then.getTopicId().equals(replica.getTopicId()));
+            if (written && !acceptLoss && !INTERNAL.contains(replica.getTopic())) {
+                throw new Failure("%s was written to after the %s (it ended at offset %d, and now at %d). Nothing was deleted: copy those records, or give them up with --accept-loss.".formatted(old.folder(replica), node.verb(), then.getEndOffset(), replica.getEndOffset()));
+            }
+        }
+    }
+
+    private void delete(OldNode old, Inventory taken) throws IOException {
+        for (Path directory : old.directories()) {
+            if (disk.exists(MetaProperties.fileIn(directory))) {
+                disk.rename(MetaProperties.fileIn(directory), directory.resolve(GIVEN_UP));
+            }
+            disk.syncDirectory(directory);
+        }
+        for (StoredReplica replica : taken.getReplicasList()) {
+            NewDirectories.deleteTree(disk, old.folder(replica));
+        }
+        for (Path directory : old.directories()) {
+            for (String name : BOOKKEEPING) {
+                NewDirectories.deleteTree(disk, directory.resolve(name));
+            }
+            disk.syncDirectory(directory);
+        }
+    }
+}

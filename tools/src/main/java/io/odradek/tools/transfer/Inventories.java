@@ -1,0 +1,99 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.log.dir.TransferFiles;
+import io.odradek.log.io.Disk;
+import io.odradek.tools.cli.Failure;
+import io.odradek.tools.transfer.plan.Findings;
+import io.odradek.wire.control.inventory.Inventory;
+import io.odradek.wire.control.inventory.Origin;
+import io.odradek.wire.control.inventory.StoredMetadata;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What all nodes have, by their numbers. */
+record Inventories(SortedMap<Integer, Inventory> nodes) {
+
+    private static final String SUFFIX = ".inventory";
+
+    /** For its owner's eyes: it has the users' credentials. */
+    static Path write(Disk disk, Path folder, Inventory own) throws IOException {
+        disk.createDirectories(folder);
+        Path file = folder.resolve("node-" + own.getNodeId() + SUFFIX);
+        Path draft = file.resolveSibling(file.getFileName() + ".tmp");
+        disk.delete(draft);
+        Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        TransferFiles.write(disk, file, own.toByteArray());
+        return file;
+    }
+
+    /** @param own as it is now */
+    static Inventories read(Disk disk, @Nullable Path folder, Inventory own) throws IOException {
+        if (folder == null) {
+            return new Inventories(new TreeMap<>(Map.of(own.getNodeId(), own)));
+        }
+        SortedMap<Integer, Inventory> nodes = new TreeMap<>();
+        for (Path file : disk.list(folder)) {
+            if (file.toString().endsWith(SUFFIX)) {
+                Inventory node = Inventory.parseFrom(TransferFiles.read(disk, file).orElseThrow());
+                if (nodes.put(node.getNodeId(), node) != null) {
+                    throw new Failure("%s has two inventories of node %d: keep the newer.".formatted(folder, node.getNodeId()));
+                }
+            }
+        }
+        if (!own.equals(nodes.get(own.getNodeId()))) {
+            throw new Failure("%s has no inventory of node %d as it is now: with all nodes stopped, run --survey on each, and bring each the inventories of all.".formatted(folder, own.getNodeId()));
+        }
+        return new Inventories(nodes);
+    }
+
+    Origin origin() {
+        List<Origin> origins = nodes.values().stream().map(Inventory::getOrigin).filter(origin -> origin != Origin.NEW_NODE).distinct().toList();
+        if (origins.size() != 1) {
+            throw new Failure(origins.isEmpty() ? "There is nothing to take over: name the old node's server.properties with --from."
+                    : "The inventories are of %s: remove those of another transfer; a migration from ZooKeeper to KRaft has to end first.".formatted(origins));
+        }
+        return origins.getFirst();
+    }
+
+    String clusterId(@Nullable String given) {
+        List<String> ids = Stream.concat(Stream.ofNullable(given), nodes.values().stream().map(Inventory::getClusterId)).filter(id -> !id.isEmpty()).distinct().toList();
+        if (ids.size() != 1) {
+            throw new Failure(ids.isEmpty() ? "No meta.properties names the cluster: give all nodes the same --cluster-id, that of /cluster/id in ZooKeeper or a random-uuid."
+                    : "There are several clusters, %s: remove the inventories, or the --cluster-id, of the others.".formatted(ids));
+        }
+        return ids.getFirst();
+    }
+
+    /** That of the node which would win an election: among a majority of the voters it has all that was committed. */
+    StoredMetadata newest(Findings findings) {
+        StoredMetadata newest = nodes.values().stream().map(Inventory::getMetadata).filter(stored -> stored.getEndOffset() > 0)
+                .max(Comparator.comparingInt(StoredMetadata::getEpoch).thenComparingLong(StoredMetadata::getEndOffset))
+                .orElseThrow(() -> new Failure("None of the nodes %s has a metadata log: check metadata.log.dir, and add the controllers' --inventories.".formatted(nodes.keySet())));
+        long heard = newest.getVotersList().stream().filter(id -> nodes.getOrDefault(id, Inventory.getDefaultInstance()).hasMetadata()).count();
+        if (2 * heard < newest.getVotersCount()) {
+            findings.losses().add("only %d of the controllers %s have told their metadata, which may be out of date".formatted(heard, newest.getVotersList()));
+        }
+        return newest;
+    }
+
+    /** @param expected the nodes that have to take part */
+    void require(Collection<Integer> expected) {
+        List<Integer> missing = expected.stream().filter(id -> !nodes.containsKey(id)).distinct().sorted().toList();
+        if (!missing.isEmpty()) {
+            throw new Failure("The inventories of the nodes %s are missing: run --survey on every node, and name a folder with all their files by --inventories. If a node is lost for good, name the others by --nodes.".formatted(missing));
+        }
+        if (nodes.values().stream().noneMatch(Inventory::hasController)) {
+            throw new Failure("None of the nodes %s is going to be a controller: give some that role, or --survey the new controllers, without --from.".formatted(nodes.keySet()));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.transfer.plan.Findings;
+import io.odradek.wire.control.inventory.StoredReplica;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Where the original is.
+ *
+ * @param logDirs none on a mere controller
+ */
+record OldNode(List<Path> logDirs, Path metadataDir, Properties settings) {
+
+    static final String METADATA_LOG = "__cluster_metadata-0";
+
+    /** Those of {@code server.properties} that decide what is kept, and who may see it. */
+    private static final Pattern WEIGHTY = Pattern.compile(
+            "log\\.retention\\.(ms|minutes|hours|bytes)|log\\.cleanup\\.policy|offsets\\.retention\\.minutes|min\\.insync\\.replicas|authorizer\\.class\\.name");
+
+    /** Of any release's {@code server.properties}. */
+    static OldNode of(Path config) {
+        Properties settings = PropertyArguments.load(config);
+        List<Path> logDirs = Stream.of("log.dirs", "log.dir").map(key -> paths(settings, key)).filter(paths -> !paths.isEmpty()).findFirst().orElse(List.of());
+        Path metadataDir = Stream.concat(paths(settings, "metadata.log.dir").stream(), logDirs.stream()).findFirst()
+                .orElseThrow(() -> new Failure(config + " has no log.dirs: write there where the node's data is."));
+        boolean broker = !list(settings, "process.roles").equals(List.of("controller"));
+        return new OldNode(broker ? logDirs : List.of(), metadataDir, settings);
+    }
+
+    private static List<Path> paths(Properties settings, String key) {
+        return list(settings, key).stream().map(name -> Path.of(name).toAbsolutePath().normalize()).distinct().toList();
+    }
+
+    private static List<String> list(Properties settings, String key) {
+        return Arrays.stream(settings.getProperty(key, "").split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+    }
+
+    List<Path> directories() {
+        return Stream.concat(logDirs.stream(), Stream.of(metadataDir)).distinct().toList();
+    }
+
+    Path folder(StoredReplica replica) {
+        return logDirs.get(replica.getDirectory()).resolve(replica.getTopic() + "-" + replica.getPartition());
+    }
+
+    List<Integer> configuredVoters() {
+        return list(settings, "controller.quorum.voters").stream().filter(voter -> voter.matches("\\d{1,9}@.*")).map(voter -> Integer.valueOf(voter.split("@")[0])).toList();
+    }
+
+    void compareSettings(Path newConfig, Findings findings) {
+        Properties later = PropertyArguments.load(newConfig);
+        Stream.of(settings, later).flatMap(each -> each.stringPropertyNames().stream()).filter(WEIGHTY.asMatchPredicate()).sorted()
+                .filter(key -> !list(settings, key).equals(list(later, key)))
+                .forEach(key -> findings.notes().add("%s was %s, and is %s in %s".formatted(key, settings.getProperty(key, "not set"), later.getProperty(key, "not set"), newConfig)));
+    }
+}

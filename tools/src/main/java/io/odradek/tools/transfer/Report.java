@@ -1,0 +1,63 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.log.dir.KafkaUuid;
+import io.odradek.tools.cli.Table;
+import io.odradek.tools.transfer.logs.LogTransfer.Way;
+import io.odradek.tools.transfer.plan.Findings;
+import io.odradek.tools.transfer.plan.Records;
+import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.PartitionRecord;
+import io.odradek.wire.control.metadata.Uuid;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Says what is taken over and what is not. */
+record Report(PrintWriter out, List<MetadataRecord> records) {
+
+    void topics() {
+        Map<Uuid, List<PartitionRecord>> partitions = records.stream().filter(MetadataRecord::hasPartition).map(MetadataRecord::getPartition).collect(Collectors.groupingBy(PartitionRecord::getTopicId));
+        Map<String, String> settings = records.stream().map(MetadataRecord::getConfig).filter(config -> config.getResourceType() == Records.TOPIC)
+                .collect(Collectors.toMap(ConfigRecord::getResourceName, config -> config.getKey() + "=" + config.getValue(), (a, b) -> a + "," + b));
+        List<List<String>> rows = new ArrayList<>();
+        records.stream().filter(MetadataRecord::hasTopic).map(MetadataRecord::getTopic).forEach(topic -> {
+            List<PartitionRecord> its = Objects.requireNonNull(partitions.get(topic.getTopicId()));
+            rows.add(List.of(topic.getName(), KafkaUuid.print(Records.id(topic.getTopicId())), Integer.toString(its.size()), Integer.toString(its.getFirst().getReplicasCount()), settings.getOrDefault(topic.getName(), "")));
+        });
+        Table.print(out, List.of("TOPIC", "ID", "PARTITIONS", "REPLICAS", "SETTINGS"), rows);
+    }
+
+    void summary(NodeLogs logs, Findings findings) {
+        long tokens = count(record -> record.getConfig().getResourceName().startsWith("delegation-token/"));
+        section("Taken over", List.of(
+                "topics: %d, partitions: %d, with committed offsets and the state of transactions".formatted(count(MetadataRecord::hasTopic), count(MetadataRecord::hasPartition)),
+                "settings: %d, ACLs: %d, quotas: %d, SCRAM credentials: %d, delegation tokens: %d".formatted(count(MetadataRecord::hasConfig) - tokens, count(MetadataRecord::hasAcl), count(MetadataRecord::hasClientQuota), count(MetadataRecord::hasScram), tokens),
+                "replicas on this node: %d; %s linked, %s copied, %s converted from message formats 0 and 1".formatted(logs.replicas().size(), size(logs.bytes(Way.LINKED)), size(logs.bytes(Way.COPIED)), size(logs.bytes(Way.CONVERTED)))));
+        section("Not taken over", findings.leftBehind());
+        section("Notes", findings.notes());
+        section("Acknowledged records may be lost", findings.losses());
+    }
+
+    private long count(Predicate<MetadataRecord> which) {
+        return records.stream().filter(which).count();
+    }
+
+    private void section(String heading, Collection<String> lines) {
+        if (!lines.isEmpty()) {
+            out.println(heading + ":");
+            lines.forEach(line -> out.println("  " + line));
+        }
+    }
+
+    static String size(long bytes) {
+        int thousands = Math.min(4, (Long.toString(bytes).length() - 1) / 3);
+        return thousands == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %cB", bytes / Math.pow(1000, thousands), "kMGT".charAt(thousands - 1));
+    }
+}

@@ -1,0 +1,135 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.log.dir.ApacheDirectory;
+import io.odradek.log.dir.MetaProperties;
+import io.odradek.log.dir.ReplicaFolder;
+import io.odradek.log.io.Disk;
+import io.odradek.log.partition.CheckpointFile;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.transfer.kraft.KraftLog;
+import io.odradek.tools.transfer.logs.LogFolder;
+import io.odradek.tools.transfer.logs.LogSurvey;
+import io.odradek.tools.transfer.plan.ClusterPlan;
+import io.odradek.tools.transfer.plan.Findings;
+import io.odradek.tools.transfer.plan.Records;
+import io.odradek.wire.control.inventory.Inventory;
+import io.odradek.wire.control.inventory.Origin;
+import io.odradek.wire.control.inventory.StoredMetadata;
+import io.odradek.wire.control.inventory.StoredReplica;
+import io.odradek.wire.offline.OfflineController;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/** Takes the inventory of a stopped node. Only reads. */
+record Survey(Disk disk, OldNode old, Findings findings) {
+
+    static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
+
+    /** All but the metadata. */
+    Inventory.Builder logs(NewNode node) throws IOException {
+        Inventory.Builder inventory = Inventory.newBuilder();
+        for (Path directory : old.directories()) {
+            identify(directory, node, inventory);
+        }
+        Map<Partition, Path> seen = new HashMap<>();
+        for (int place = 0; place < old.logDirs().size(); place++) {
+            for (StoredReplica replica : replicas(place)) {
+                Path other = seen.put(ClusterPlan.name(replica), old.folder(replica));
+                if (other != null) {
+                    throw new Failure("%s and %s are the same partition: move the one away that does not count.".formatted(other, old.folder(replica)));
+                }
+                inventory.addReplicas(replica);
+            }
+        }
+        return inventory;
+    }
+
+    private void identify(Path directory, NewNode node, Inventory.Builder inventory) throws IOException {
+        Path file = MetaProperties.fileIn(directory);
+        if (!disk.exists(file)) {
+            throw new Failure("%s has no meta.properties: is its disk mounted, and is --from the old node's server.properties?".formatted(directory));
+        }
+        Properties meta = PropertyArguments.load(file);
+        String id = meta.getProperty("node.id", meta.getProperty("broker.id", "")).strip();
+        if (!id.equals(Integer.toString(node.id()))) {
+            throw new Failure("%s belongs to node %s, but %s has node.id=%d: a node keeps its number.".formatted(directory, id, node.config(), node.id()));
+        }
+        String cluster = meta.getProperty("cluster.id", inventory.getClusterId()).strip();
+        if (!inventory.getClusterId().isEmpty() && !cluster.equals(inventory.getClusterId())) {
+            throw new Failure("%s belongs to cluster %s, the node's other directories to %s: correct log.dirs.".formatted(directory, cluster, inventory.getClusterId()));
+        }
+        if (node.apache() && ApacheDirectory.refusal(disk, directory).isPresent()) {
+            throw new Failure("%s is Apache Kafka's already: --from names Odradek's server.properties, --config Apache's.".formatted(directory));
+        }
+        boolean zooKeeper = meta.getProperty("version", "").strip().equals("0");
+        inventory.setClusterId(cluster).setOrigin(node.apache() ? Origin.ODRADEK : zooKeeper ? Origin.ZOOKEEPER : Origin.KRAFT);
+    }
+
+    private List<StoredReplica> replicas(int place) throws IOException {
+        Path directory = old.logDirs().get(place);
+        boolean clean = disk.exists(directory.resolve(CLEAN_SHUTDOWN));
+        if (!clean) {
+            findings.notes().add(directory + " was not closed cleanly: what was not flushed is read and checked");
+        }
+        Map<Partition, Long> starts = new CheckpointFile(disk, directory, CheckpointFile.LOG_START_OFFSETS).read();
+        Map<Partition, Long> watermarks = new CheckpointFile(disk, directory, CheckpointFile.HIGH_WATERMARKS).read();
+        Map<Partition, Long> cleaned = new CheckpointFile(disk, directory, CheckpointFile.CLEANED_OFFSETS).read();
+        Map<Partition, Long> flushed = new CheckpointFile(disk, directory, CheckpointFile.RECOVERY_POINTS).read();
+        List<StoredReplica> replicas = new ArrayList<>();
+        for (Path entry : disk.list(directory)) {
+            if (!disk.isDirectory(entry) || entry.endsWith(OldNode.METADATA_LOG)) {
+                continue;
+            }
+            ReplicaFolder.Replica name = ReplicaFolder.replica(String.valueOf(entry.getFileName()));
+            LogFolder folder = name == null ? null : LogFolder.read(disk, entry);
+            if (name == null || folder == null || folder.bases().isEmpty()) {
+                findings.leftBehind().add(entry + ": it is no partition's log");
+                continue;
+            }
+            Partition at = new Partition(name.topic(), name.partition());
+            StoredReplica.Builder known = StoredReplica.newBuilder().setTopic(at.topic()).setPartition(at.partition()).setDirectory(place).setClean(clean)
+                    .setStartOffset(starts.getOrDefault(at, 0L)).setHighWatermark(watermarks.getOrDefault(at, 0L)).setCleanedTo(cleaned.getOrDefault(at, 0L))
+                    .setRecoveryPoint(flushed.getOrDefault(at, 0L));
+            folder.topicId(disk).map(Records::id).ifPresent(known::setTopicId);
+            replicas.add(LogSurvey.of(disk, folder, known.build()));
+        }
+        return replicas;
+    }
+
+    /** Empty where the node keeps none. */
+    Optional<StoredMetadata> metadata(Origin origin, OfflineController controller) throws IOException {
+        Path folder = old.metadataDir().resolve(OldNode.METADATA_LOG);
+        List<Path> files = disk.list(folder);
+        if (origin == Origin.ZOOKEEPER || files.isEmpty()) {
+            return Optional.empty();
+        }
+        if (origin == Origin.KRAFT && files.stream().anyMatch(file -> file.toString().endsWith(".raftlog"))) {
+            throw new Failure("%s is Odradek's already: --from names Apache Kafka's server.properties, --config Odradek's.".formatted(old.metadataDir()));
+        }
+        StoredMetadata stored = origin == Origin.KRAFT ? KraftLog.read(disk, folder, controller) : ofCopy(folder, files, controller);
+        return Optional.of(stored.getVotersCount() > 0 ? stored : stored.toBuilder().addAllVoters(old.configuredVoters()).build());
+    }
+
+    private StoredMetadata ofCopy(Path folder, List<Path> files, OfflineController controller) throws IOException {
+        Path copy = Files.createTempDirectory("odradek-metadata");
+        try {
+            for (Path file : files) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+            return controller.read(copy);
+        } catch (IOException e) {
+            throw new Failure("The metadata in %s cannot be read from its copy: %s".formatted(folder, e.getMessage()), e);
+        } finally {
+            NewDirectories.deleteTree(disk, copy);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.odradek.tools.transfer.kraft;
+
+import io.odradek.wire.codec.WireReader;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.kraft.KraftAbortTransaction;
+import io.odradek.wire.kraft.KraftBeginTransaction;
+import io.odradek.wire.kraft.KraftEndTransaction;
+import io.odradek.wire.offline.OfflineController;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Replays Apache Kafka's metadata records as ours. A transaction (KIP-868) counts once it has ended. Confined. */
+final class KraftReplay {
+
+    static final int FRAME_VERSION = 1;
+
+    private final OfflineController.Replay replay;
+
+    /** New partitions come in any order, and are replayed in theirs. */
+    private final List<MetadataRecord> partitions = new ArrayList<>();
+
+    private @Nullable List<MetadataRecord> transaction;
+
+    KraftReplay(OfflineController.Replay replay) {
+        this.replay = replay;
+    }
+
+    void accept(WireReader in) {
+        if (in.uvarint("frame") != FRAME_VERSION) {
+            throw new IllegalStateException("its records are not framed as since Apache Kafka 3.0");
+        }
+        int type = in.uvarint("type");
+        short version = (short) in.uvarint("version");
+        switch (type) {
+            case KraftBeginTransaction.TYPE -> transaction = new ArrayList<>();
+            case KraftAbortTransaction.TYPE -> transaction = null;
+            case KraftEndTransaction.TYPE -> {
+                List<MetadataRecord> ended = Objects.requireNonNullElse(transaction, List.of());
+                transaction = null;
+                ended.forEach(this::add);
+            }
+            default -> FromKraft.read(type, version, in).ifPresent(this::add);
+        }
+    }
+
+    private void add(MetadataRecord record) {
+        if (transaction != null) {
+            transaction.add(record);
+        } else if (record.hasPartition()) {
+            partitions.add(record);
+        } else {
+            settle();
+            replay.accept(record);
+        }
+    }
+
+    private void settle() {
+        partitions.sort(Comparator.comparingInt(record -> record.getPartition().getPartition()));
+        partitions.forEach(replay::accept);
+        partitions.clear();
+    }
+
+    List<MetadataRecord> snapshot() {
+        settle();
+        return replay.snapshot();
+    }
+}

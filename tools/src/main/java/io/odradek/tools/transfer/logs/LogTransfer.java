@@ -1,0 +1,207 @@
+package io.odradek.tools.transfer.logs;
+
+import io.odradek.log.dir.KafkaUuid;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.LinkedDisk;
+import io.odradek.log.partition.LogConfig;
+import io.odradek.log.partition.OpenInfo;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.segment.SegmentFiles;
+import io.odradek.tools.cli.Failure;
+import io.odradek.wire.control.inventory.StoredReplica;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * Gives a log a second folder that is as if closed cleanly. It ends in a new, empty segment, so nobody appends to a file that
+ * both have. Made by looking, which a dry run does too; {@link #run} writes.
+ */
+public final class LogTransfer {
+
+    /** How a segment gets there. */
+    public enum Way { LINKED, COPIED, CONVERTED }
+
+    /**
+     * @param replica as surveyed
+     * @param end what lies from here on is left behind
+     * @param copyFrom segments that reach beyond it are not shared: either cluster may truncate them
+     * @param forApache which knows neither pins nor copying on write
+     */
+    public record Order(Path from, StoredReplica replica,  UUID topicId, long end, long copyFrom, boolean forApache) {}
+
+    /**
+     * @param open the original's file is longer, or would grow if its broker ran again
+     * @param trusted its indexes tell what is in it
+     */
+    private record Piece(long base, long bytes, Way way, boolean open, boolean trusted) {}
+
+    private final LinkedDisk disk;
+    private final Order order;
+    private final LogFolder from;
+    private final List<Piece> pieces = new ArrayList<>();
+    private long end;
+
+    public LogTransfer(LinkedDisk disk, Order order) throws IOException {
+        this.disk = disk;
+        this.order = order;
+        this.from = LogFolder.read(disk, order.from);
+        this.end = order.end;
+        for (long base : from.bases().headSet(end)) {
+            long next = Objects.requireNonNullElse(from.bases().higher(base), order.replica.getEndOffset());
+            if (Math.min(next, end) > order.replica.getStartOffset()) {
+                look(base, next);
+            }
+        }
+    }
+
+    private void look(long base, long next) throws IOException {
+        boolean trusted = next <= end && (order.replica.getClean() || base < LogSurvey.firstUnflushed(from, order.replica.getRecoveryPoint()));
+        try (DiskFile file = from.open(disk, base)) {
+            long bytes = trusted || next < end ? file.size() : bytesBelowEnd(file, base);
+            if (bytes == 0 && (!pieces.isEmpty() || base == end)) {
+                return;
+            }
+            boolean open = next >= end || disk.isPinned(from.file(base, SegmentFiles.LOG));
+            boolean copied = Math.min(next, end) > order.copyFrom || (open && order.forApache);
+            boolean old = bytes > 0 && !order.forApache && OldSegment.isOne(disk, from, base);
+            pieces.add(new Piece(base, bytes, old ? Way.CONVERTED : copied ? Way.COPIED : Way.LINKED, open, trusted));
+        }
+    }
+
+    private long bytesBelowEnd(DiskFile file, long base) throws IOException {
+        Entries entries = new Entries(file, 0);
+        long reached = base;
+        while (entries.next() && entries.lastOffset() >= reached && entries.lastOffset() < end) {
+            reached = entries.lastOffset() + 1;
+        }
+        if (end < order.replica.getEndOffset()) {
+            end = reached; // A watermark may lie inside a batch.
+        }
+        return entries.position();
+    }
+
+    /** Of the original's segments that go this way. */
+    public long bytes(Way way) {
+        return pieces.stream().filter(piece -> piece.way == way).mapToLong(Piece::bytes).sum();
+    }
+
+    public long startOffset() { return Math.min(end, order.replica.getStartOffset()); }
+
+    public long endOffset() { return end; }
+
+    /** All of it is durable on return. */
+    public void run(Path to) throws IOException {
+        disk.createDirectories(to);
+        OldSegment converter = new OldSegment(disk, from, to);
+        long trustedTo = end;
+        for (Piece piece : pieces) {
+            if (!place(piece, to, converter)) {
+                trustedTo = Math.min(trustedTo, piece.base);
+            }
+        }
+        Long snapshot = from.snapshots().floor(trustedTo);
+        if (snapshot != null) {
+            bring(snapshot, SegmentFiles.PRODUCER_SNAPSHOT, to, false);
+        }
+        Map<Long, Integer> epochs = from.epochs().headMap(end);
+        StringBuilder lines = new StringBuilder("0\n" + epochs.size() + "\n");
+        epochs.forEach((offset, epoch) -> lines.append(epoch).append(' ').append(offset).append('\n'));
+        write(to.resolve(LogFolder.EPOCHS), lines.toString());
+        // The last line feed tells whose a folder is.
+        write(to.resolve(LogFolder.OWNER), "version: 0\ntopic_id: " + KafkaUuid.print(order.topicId) + (order.forApache ? "" : "\n"));
+        for (String empty : List.of(SegmentFiles.LOG, SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.IMPORTED)) {
+            disk.open(SegmentFiles.of(to, end, empty), Disk.Mode.CREATE).close();
+        }
+        recover(to, trustedTo);
+        if (order.forApache) {
+            disk.delete(SegmentFiles.of(to, end, SegmentFiles.IMPORTED));
+        }
+        disk.syncDirectory(to);
+    }
+
+    /** False if recovery has to read it. */
+    private boolean place(Piece piece, Path to, OldSegment converter) throws IOException {
+        Path source = from.file(piece.base, SegmentFiles.LOG);
+        Path target = SegmentFiles.of(to, piece.base, SegmentFiles.LOG);
+        boolean aborted = disk.exists(from.file(piece.base, SegmentFiles.TRANSACTION_INDEX));
+        boolean trusted = piece.trusted;
+        switch (piece.way) {
+            case CONVERTED -> trusted &= converter.convert(piece.base, piece.bytes) == 1 || !aborted;
+            case COPIED -> copy(source, target, piece.bytes);
+            case LINKED -> {
+                link(source, target);
+                if (piece.open) {
+                    disk.pin(target, piece.bytes);
+                }
+            }
+        }
+        if (trusted && aborted) {
+            bring(piece.base, SegmentFiles.TRANSACTION_INDEX, to, false);
+        }
+        if (trusted && piece.way != Way.CONVERTED && from.hasIndexes(disk, piece.base)) {
+            boolean shared = piece.way == Way.LINKED && !piece.open;
+            bring(piece.base, SegmentFiles.OFFSET_INDEX, to, shared);
+            bring(piece.base, SegmentFiles.TIME_INDEX, to, shared);
+        }
+        return trusted;
+    }
+
+    /** The broker's own recovery makes the indexes and the producers' state that are missing. */
+    private void recover(Path to, long trustedTo) throws IOException {
+        PartitionLog log = PartitionLog.open(disk, to, LogConfig.DEFAULT, new OpenInfo(false, trustedTo, startOffset()), System.currentTimeMillis());
+        long found = log.logEndOffset();
+        log.close(true);
+        if (found != end) {
+            throw new Failure("%s is damaged at offset %d, and should reach %d. Put another replica's folder in its place, or move it away, and survey again.".formatted(order.from, found, end));
+        }
+    }
+
+    private void bring(long offset, String suffix, Path to, boolean shared) throws IOException {
+        Path source = from.file(offset, suffix);
+        if (shared) {
+            link(source, SegmentFiles.of(to, offset, suffix));
+        } else {
+            copy(source, SegmentFiles.of(to, offset, suffix), Files.size(source));
+        }
+    }
+
+    private static void link(Path source, Path target) throws IOException {
+        try {
+            Files.createLink(target, source.toRealPath());
+        } catch (FileSystemException e) {
+            throw new Failure("No hard link can be made (%s). Run this as the owner of the files, with both directories under one mount, or add --copy.".formatted(e.getMessage()), e);
+        }
+    }
+
+    private static void copy(Path source, Path target, long bytes) throws IOException {
+        try (FileChannel in = FileChannel.open(source);
+                FileChannel out = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            while (out.position() < bytes) {
+                if (in.transferTo(out.position(), bytes - out.position(), out) == 0) {
+                    throw new EOFException(source + " shrank while it was copied: stop the node that uses it");
+                }
+            }
+            Files.setLastModifiedTime(target, Files.getLastModifiedTime(source));
+            out.force(true);
+        }
+    }
+
+    private void write(Path path, String text) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.CREATE)) {
+            file.write(StandardCharsets.UTF_8.encode(text), 0);
+            file.sync();
+        }
+    }
+}

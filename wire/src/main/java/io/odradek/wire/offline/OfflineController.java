@@ -1,0 +1,33 @@
+package io.odradek.wire.offline;
+
+import io.odradek.wire.control.inventory.StoredMetadata;
+import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The controller's knowledge of its files and records, for import and export. Found by {@link java.util.ServiceLoader},
+ * so that tools neither depend on the controller nor repeat its rules.
+ */
+public interface OfflineController {
+
+    /** Metadata in the making. Confined. */
+    interface Replay {
+        /** @throws IllegalStateException if the records before rule it out */
+        void accept(MetadataRecord record);
+
+        /** The fewest records that say the same, in an order that depends on the content alone. */
+        List<MetadataRecord> snapshot();
+    }
+
+    Replay replay();
+
+    /** Replays the metadata log in {@code folder}. Recovers it as a start would, so give it a copy. */
+    StoredMetadata read(Path folder) throws IOException;
+
+    /** Why this setting would not be in force, as a clause that does not show its value. */
+    Optional<String> objection(ConfigRecord setting);
+}
