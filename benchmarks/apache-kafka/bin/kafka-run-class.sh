@@ -4,10 +4,9 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 java=${APACHE_KAFKA_JAVA:-java}
-case $1 in
-    kafka.*) libs=$here/target/libs ;;
-    *) libs=${APACHE_KAFKA_TOOLS_LIBS:-$here/../../integration-tests/kafka-tools/target/libs} ;;
-esac
+libs=${APACHE_KAFKA_TOOLS_LIBS:-$here/../../integration-tests/kafka-tools/target/libs}
+# The server is among those, too, for tests that run without the profile benchmarks.
+if [[ $1 = kafka.* ]] && [ -d "$here/target/libs" ]; then libs=$here/target/libs; fi
 [ -d "$libs" ] || { echo "No jars in $libs: run mvn -Pbenchmarks -DskipTests package first." >&2; exit 1; }
 perf=${KAFKA_JVM_PERFORMANCE_OPTS:--server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true}
 # shellcheck disable=SC2086

@@ -1,0 +1,41 @@
+package io.odradek.it.migrate;
+
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.ProcessCluster;
+import java.nio.file.Path;
+
+/** Apache Kafka 4.4.0 as a cluster to move from, set to start quickly. Not for measurements. */
+public final class ApacheKafka {
+    private ApacheKafka() {}
+
+    /** As seen from the folder of the integration tests. */
+    public static Distribution distribution() {
+        return new Distribution(Path.of("../benchmarks/apache-kafka"));
+    }
+
+    /** Combined nodes with small internal topics and an eager cleaner; Odradek takes the same. */
+    public static ClusterSpec spec(String name, int nodes) {
+        String replicas = Integer.toString(Math.min(nodes, 3));
+        return ClusterSpec.combined(name, nodes)
+                .with("offsets.topic.replication.factor", replicas)
+                .with("offsets.topic.num.partitions", "5")
+                .with("transaction.state.log.replication.factor", replicas)
+                .with("transaction.state.log.min.isr", "1")
+                .with("transaction.state.log.num.partitions", "3")
+                .with("group.initial.rebalance.delay.ms", "0")
+                .with("log.cleaner.backoff.ms", "500")
+                .with("log.cleaner.dedupe.buffer.size", "4194304")
+                .withEnvironment("KAFKA_HEAP_OPTS", "-Xms128m -Xmx768m");
+    }
+
+    public static ProcessCluster start(String name, int nodes) {
+        return start(spec(name, nodes));
+    }
+
+    public static ProcessCluster start(ClusterSpec spec) {
+        return ProcessCluster.start(
+                spec.withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+                distribution());
+    }
+}
