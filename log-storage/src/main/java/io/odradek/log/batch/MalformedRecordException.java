@@ -8,7 +8,7 @@ public final class MalformedRecordException extends RuntimeException {
 
     private final RejectReason reason;
 
-    MalformedRecordException(String message) {
+    public MalformedRecordException(String message) {
         this(RejectReason.CORRUPT, message);
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 record Inventories(SortedMap<Integer, Inventory> nodes) {
 
     private static final String SUFFIX = ".inventory";
+
+private static final Comparator<Inventory> BY_METADATA = Comparator.comparing(Inventory::getMetadata,
+Comparator.comparingInt(StoredMetadata::getEpoch).thenComparingLong(StoredMetadata::getEndOffset)).thenComparingInt(Inventory::getNodeId);
 
     /** For its owner's eyes: it has the users' credentials. */
     static Path write(Disk disk, Path folder, Inventory own) throws IOException {
@@ -42,21 +46,30 @@ record Inventories(SortedMap<Integer, Inventory> nodes) {
             return new Inventories(new TreeMap<>(Map.of(own.getNodeId(), own)));
         }
         SortedMap<Integer, Inventory> nodes = new TreeMap<>();
+boolean current = false;
         for (Path file : disk.list(folder)) {
             if (file.toString().endsWith(SUFFIX)) {
                 Inventory node = Inventory.parseFrom(TransferFiles.read(disk, file).orElseThrow());
                 if (nodes.put(node.getNodeId(), node) != null) {
                     throw new Failure("%s has two inventories of node %d: keep the newer.".formatted(folder, node.getNodeId()));
                 }
+current |= node.equals(own);
+keepNewestRecords(nodes);
             }
         }
-        if (!own.equals(nodes.get(own.getNodeId()))) {
+        if (!current) {
             throw new Failure("%s has no inventory of node %d as it is now: with all nodes stopped, run --survey on each, and bring each the inventories of all.".formatted(folder, own.getNodeId()));
         }
         return new Inventories(nodes);
     }
 
-    Origin origin() {
+    /** Memory for one copy of the metadata, however many nodes have one. */
+private static void keepNewestRecords(SortedMap<Integer, Inventory> nodes) {
+int newest = Collections.max(nodes.values(), BY_METADATA).getNodeId();
+nodes.replaceAll((id, node) -> id == newest || !node.hasMetadata() ? node : node.toBuilder().setMetadata(node.getMetadata().toBuilder().clearRecords()).build());
+}
+
+Origin origin() {
         List<Origin> origins = nodes.values().stream().map(Inventory::getOrigin).filter(origin -> origin != Origin.NEW_NODE).distinct().toList();
         if (origins.size() != 1) {
             throw new Failure(origins.isEmpty() ? "There is nothing to take over: name the old node's server.properties with --from."
@@ -76,8 +89,7 @@ record Inventories(SortedMap<Integer, Inventory> nodes) {
 
     /** That of the node which would win an election: among a majority of the voters it has all that was committed. */
     StoredMetadata newest(Findings findings) {
-        StoredMetadata newest = nodes.values().stream().map(Inventory::getMetadata).filter(stored -> stored.getEndOffset() > 0)
-                .max(Comparator.comparingInt(StoredMetadata::getEpoch).thenComparingLong(StoredMetadata::getEndOffset))
+        StoredMetadata newest = nodes.values().stream().max(BY_METADATA).map(Inventory::getMetadata).filter(stored -> stored.getEndOffset() > 0)
                 .orElseThrow(() -> new Failure("None of the nodes %s has a metadata log: check metadata.log.dir, and add the controllers' --inventories.".formatted(nodes.keySet())));
         long heard = newest.getVotersList().stream().filter(id -> nodes.getOrDefault(id, Inventory.getDefaultInstance()).hasMetadata()).count();
         if (2 * heard < newest.getVotersCount()) {

@@ -22,7 +22,7 @@ record OldNode(List<Path> logDirs, Path metadataDir, Properties settings) {
 
     /** Those of {@code server.properties} that decide what is kept, and who may see it. */
     private static final Pattern WEIGHTY = Pattern.compile(
-            "log\\.retention\\.(ms|minutes|hours|bytes)|log\\.cleanup\\.policy|offsets\\.retention\\.minutes|min\\.insync\\.replicas|authorizer\\.class\\.name");
+            "log\\.retention\\.(ms|minutes|hours|bytes)|log\\.cleanup\\.policy|offsets\\.retention\\.minutes|authorizer\\.class\\.name");
 
     /** Of any release's {@code server.properties}. */
     static OldNode of(Path config) {
@@ -54,7 +54,13 @@ record OldNode(List<Path> logDirs, Path metadataDir, Properties settings) {
         return list(settings, "controller.quorum.voters").stream().filter(voter -> voter.matches("\\d{1,9}@.*")).map(voter -> Integer.valueOf(voter.split("@")[0])).toList();
     }
 
-    void compareSettings(Path newConfig, Findings findings) {
+    /** 0 where it is not set, or counted for no partition. */
+int minInsyncReplicas() {
+String value = settings.getProperty("min.insync.replicas", "").strip();
+return !logDirs.isEmpty() && value.matches("\\d{1,9}") ? Integer.parseInt(value) : 0;
+}
+
+void compareSettings(Path newConfig, Findings findings) {
         Properties later = PropertyArguments.load(newConfig);
         Stream.of(settings, later).flatMap(each -> each.stringPropertyNames().stream()).filter(WEIGHTY.asMatchPredicate()).sorted()
                 .filter(key -> !list(settings, key).equals(list(later, key)))

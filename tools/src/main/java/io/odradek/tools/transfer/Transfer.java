@@ -118,7 +118,7 @@ public final class Transfer {
             directories.requireApartFrom(old);
             locks.read(old.directories());
             Survey survey = new Survey(disk, old, findings);
-            own = survey.logs(node);
+            own = survey.logs(node).setMinInsyncReplicas(old.minInsyncReplicas());
             survey.metadata(own.getOrigin(), controller).ifPresent(own::setMetadata);
         }
         NewNode.Controller role = node.controller();

@@ -104,7 +104,7 @@ final class ToKraft {
                 (byte) acl.getPatternType(), acl.getPrincipal(), acl.getHost(), (byte) acl.getOperation(), (byte) acl.getPermission()));
     }
 
-    static ByteBuffer framed(short type, int version, Message message) {
+    private static ByteBuffer framed(short type, int version, Message message) {
         ByteBuffer bytes = ByteBuffer.allocate(HEAD_BYTES + message.size((short) version));
         bytes.put((byte) KraftReplay.FRAME_VERSION).put((byte) type).put((byte) version);
         message.write(new WireWriter(bytes), (short) version);

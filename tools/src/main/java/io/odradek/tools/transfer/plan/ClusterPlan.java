@@ -51,7 +51,10 @@ public final class ClusterPlan {
         settings.stream().filter(one -> one.getKey().equals("cleanup.policy") && one.getValue().contains("compact")).forEach(one -> compacted.add(one.getResourceName()));
 
         OfflineController.Replay after = controller.replay();
-        Settings.taken(settings, controller, findings).forEach(after::accept);
+        // From now on only the cluster's value counts. Where it had none, it gets the brokers', not that of a new controller.
+nodes.values().stream().mapToInt(Inventory::getMinInsyncReplicas).filter(least -> least > 0).max()
+.ifPresent(least -> after.accept(Records.config(Records.BROKER, "", "min.insync.replicas", Integer.toString(least))));
+Settings.taken(settings, controller, findings).forEach(after::accept);
         nodes.values().stream().filter(node -> node.getLogDirs() > 0).map(this::broker).forEach(after::accept);
         String topic = "";
         for (MetadataRecord record : before) {
@@ -100,6 +103,9 @@ public final class ClusterPlan {
         }
         ReplicaChoice choice = ReplicaChoice.of(replicas, old);
         judge(name, old, choice);
+if (choice.isGuessed(replicas)) {
+findings.losses().add("%s: its replicas differ after an unclean stop, and message formats 0 and 1 cannot tell which is right".formatted(name));
+}
         taken.put(new Partition(topic, old.getPartition()), new Taken(Records.id(old.getTopicId()), choice));
         return partition.addAllEligibleLeaderReplicas(choice.whole()).build();
     }

@@ -46,7 +46,13 @@ public record ReplicaChoice(SortedMap<Integer, Long> ends, long end, long waterm
         return ends.entrySet().stream().filter(one -> one.getValue() == end).map(Map.Entry::getKey).toList();
     }
 
-    static List<Integer> inSync(PartitionRecord partition) {
+    /** Whether records were cut off that neither epochs nor final watermarks speak against. */
+boolean isGuessed(Map<Integer, StoredReplica> replicas) {
+return !replicas.values().stream().allMatch(StoredReplica::getClean) && replicas.entrySet().stream()
+.anyMatch(one -> one.getValue().getEpochsCount() == 0 && ends.getOrDefault(one.getKey(), 0L) < one.getValue().getEndOffset());
+}
+
+static List<Integer> inSync(PartitionRecord partition) {
         return partition.getIsrCount() > 0 ? partition.getIsrList() : partition.getEligibleLeaderReplicasList();
     }
 

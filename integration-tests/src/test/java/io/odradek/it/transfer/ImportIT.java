@@ -1,0 +1,192 @@
+package io.odradek.it.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.NodeProcess;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.migrate.ApacheKafka;
+import io.odradek.it.migrate.Population;
+import io.odradek.log.io.NioDisk;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Whole clusters, in and out. Those of Apache Kafka 4.4.0 need {@code -Dit.import=true} and its jars. */
+final class ImportIT {
+
+    @Test
+    void whatIsExportedCanBeImportedAndClientsGoOn() throws Exception {
+        try (var first = ProcessCluster.start(Moves.spec("round-first", 1));
+                var between = Moves.ours(Moves.spec("round-between", 1));
+                var last = Moves.ours(Moves.spec("round-last", 1).with(ClusterSpec.Quorum.INITIAL))) {
+            Contents.addAccess(first.admin(), true);
+            Population.SMALL.settle(first);
+            Contents before = Contents.of(first, true);
+            assertTrue(Moves.step("export", first, between.node(1), "--survey").err().contains("is in use"));
+            Moves.stop(first);
+            var files = Moves.files(first);
+            Moves.transfer("export", first, between);
+            Moves.transfer("import", between, last);
+            Moves.start(last);
+            before.assertSameIn(last, true);
+            writeMore(last, Population.SMALL);
+            assertEquals(files, Moves.files(first));
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "it.import", matches = "true")
+    void apacheKafkaMovesInAndOutAgain() throws Exception {
+        try (var apache = ApacheKafka.start(Moves.spec("import-apache", 3).with("metadata.log.max.record.bytes.between.snapshots", "20000"));
+                var ours = Moves.ours(Moves.spec("import-ours", 3));
+                var back = Moves.apache(Moves.spec("import-back", 3).with(ClusterSpec.Quorum.INITIAL))) {
+            Contents.addAccess(apache.admin(), true);
+            Population.FULL.settle(apache);
+            apache.admin().deleteRecords(Map.of(new TopicPartition("plain-0", 0), RecordsToDelete.beforeOffset(7))).all().get();
+            Contents before = Contents.of(apache, true);
+            Moves.stop(apache);
+            var files = Moves.files(apache);
+
+            ours.nodes().forEach(node -> Moves.step("import", apache, node, "--survey").ok());
+            killWhileImporting(apache, ours.node(1));
+            Moves.transfer("import", apache, ours);
+            Moves.start(ours);
+            before.assertSameIn(ours, true);
+            assertEquals(files, Moves.files(apache));
+            Moves.start(apache);
+            Moves.verify(apache, ours);
+            Moves.stop(apache);
+
+            files = Moves.files(apache);
+            writeMore(ours, Population.FULL);
+            Contents later = Contents.of(ours, true);
+            assertEquals(files, Moves.files(apache));
+            ours.nodes().forEach(node -> Moves.step("import", apache, node, "--commit").ok());
+            Moves.stop(ours);
+
+            files = Moves.files(ours);
+            Moves.transfer("export", ours, back);
+            Moves.start(back);
+            later.assertSameIn(back, true);
+            assertEquals(files, Moves.files(ours));
+            Moves.start(ours);
+            Moves.verify(ours, back);
+            writeMore(back, Population.FULL);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "it.import", matches = "true")
+    void killedUnderLoadItLosesNothingAndAnOpenTransactionGoesOn() throws Exception {
+        try (var apache = ApacheKafka.start(Moves.spec("killed-apache", 3).with("broker.session.timeout.ms", "4000").with("broker.heartbeat.interval.ms", "500"));
+                var ours = Moves.ours(Moves.spec("killed-ours", 3));
+                var back = Moves.apache(Moves.spec("killed-back", 3))) {
+            apache.createTopic("busy", 3, 3, Map.of("min.insync.replicas", "2", "unclean.leader.election.enable", "true"));
+            apache.createTopic("open", 1, 3, Map.of());
+            String both = apache.bootstrap() + "," + ours.bootstrap();
+            var open = Population.producer(both, Map.of("transactional.id", "open", "transaction.timeout.ms", "600000"));
+            var busy = Population.producer(both, Map.of("delivery.timeout.ms", "600000", "batch.size", "200"));
+            try {
+                open.initTransactions();
+                open.beginTransaction();
+                open.send(new ProducerRecord<>("open", "before")).get();
+                List<Future<RecordMetadata>> sent = new ArrayList<>();
+                send(busy, sent).getLast().get();
+                apache.node(1).kill();
+                send(busy, sent);
+                busy.flush();
+                send(busy, sent).get(4100).get();
+                apache.killAll();
+                var files = Moves.files(apache);
+
+                Moves.transfer("import", apache, ours);
+                Moves.start(ours);
+                open.send(new ProducerRecord<>("open", "after")).get();
+                open.commitTransaction();
+                Set<String> acknowledged = new HashSet<>();
+                for (int n = 0; n < sent.size(); n++) {
+                    RecordMetadata at = sent.get(n).get();
+                    acknowledged.add("busy-%d@%d %d=v []".formatted(at.partition(), n / 3, n));
+                }
+                var read = Contents.records(ours, IntStream.range(0, 3).mapToObj(p -> new TopicPartition("busy", p)).toList());
+                assertEquals(acknowledged, read.stream().map(line -> line.replaceFirst(" \\d+ ", " ")).collect(Collectors.toSet()));
+                Await.until("the transaction is whole", Moves.PATIENCE, () -> Contents.records(ours, List.of(new TopicPartition("open", 0))).size() == 2);
+                assertEquals(files, Moves.files(apache));
+            } finally {
+                open.close(Duration.ZERO);
+                busy.close(Duration.ZERO);
+            }
+            Contents later = Contents.of(ours, false);
+            ours.killAll();
+            Moves.transfer("export", ours, back);
+            Moves.start(back);
+            later.assertSameIn(back, false);
+        }
+    }
+
+    private static List<Future<RecordMetadata>> send(KafkaProducer<String, String> producer, List<Future<RecordMetadata>> sent) {
+        for (int i = 0; i < 2000; i++) {
+            sent.add(producer.send(new ProducerRecord<>("busy", sent.size() % 3, Integer.toString(sent.size()), "v")));
+        }
+        return sent;
+    }
+
+    /** kill -9, each time a little later. */
+    private static void killWhileImporting(ProcessCluster from, NodeProcess node) throws Exception {
+        List<String> line = Moves.arguments("import", from, node);
+        line.addFirst(Distribution.underTest().script("kafka-storage.sh").toString());
+        Path data = node.config().dataDir();
+        for (int entries : List.of(2, 40, 80)) {
+            try (var running = Background.start(line, node.config().dir(), Map.of(), node.config().dir().resolve("import.log"))) {
+                while (running.isAlive() && new NioDisk().list(data).size() < entries) {
+                    Thread.sleep(1);
+                }
+                running.kill();
+                assertFalse(Files.exists(data.resolve("meta.properties")), running::output);
+            }
+        }
+        node.start();
+        assertNotEquals(0, node.waitForExit(Moves.PATIENCE));
+        assertTrue(node.logTail().contains("did not come to its end"), node::logTail);
+    }
+
+    /** A producer id that is given out twice would have these taken for duplicates, or refused. */
+    static void writeMore(ProcessCluster cluster, Population population) throws Exception {
+        List<TopicPartition> firsts = population.all().stream().map(topic -> new TopicPartition(topic.name(), 0)).toList();
+        String key = UUID.randomUUID().toString();
+        try (var known = Population.producer(cluster.bootstrap(), Map.of("transactional.id", "population"));
+                var fresh = Population.producer(cluster.bootstrap(), Map.of())) {
+            known.initTransactions();
+            known.beginTransaction();
+            for (TopicPartition at : firsts) {
+                var _ = known.send(new ProducerRecord<>(at.topic(), 0, key + 1, "known"));
+                var _ = fresh.send(new ProducerRecord<>(at.topic(), 0, key + 2, "fresh"));
+            }
+            known.commitTransaction();
+        }
+        Await.until("the new records are there", Moves.PATIENCE, () -> Contents.records(cluster, firsts).stream().filter(line -> line.contains(key)).count() == 2L * firsts.size());
+    }
+}

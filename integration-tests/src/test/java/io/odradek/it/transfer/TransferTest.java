@@ -1,0 +1,292 @@
+package io.odradek.it.transfer;
+
+import static io.odradek.it.transfer.StoppedBroker.batch;
+import static io.odradek.it.transfer.StoppedBroker.message;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.odradek.log.clean.CleanPlan;
+import io.odradek.log.clean.CleanRules;
+import io.odradek.log.clean.OffsetMap;
+import io.odradek.log.dir.TransferFiles;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.NioDisk;
+import io.odradek.log.partition.CheckpointFile;
+import io.odradek.log.partition.Cleaning;
+import io.odradek.log.partition.CleaningStep;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.tools.transfer.NewNode;
+import io.odradek.tools.transfer.Transfer;
+import io.odradek.tools.transfer.plan.Records;
+import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports of small logs in the states that stops leave, and imports that are interrupted. */
+final class TransferTest {
+
+    private static final String T = "a/t-0";
+
+    private final Path root;
+    private final StoppedBroker one;
+
+    TransferTest(@TempDir Path root) throws IOException {
+        this.root = root;
+        this.one = StoppedBroker.in(root, 1);
+    }
+
+    private static void says(String answer, int status, String... parts) {
+        assertTrue(answer.startsWith(status + " ") && Stream.of(parts).allMatch(answer::contains), answer);
+    }
+
+    private void importAll(StoppedBroker... brokers) {
+        for (String step : List.of("--survey", "--nodes=1")) {
+            Stream.of(brokers).forEach(broker -> says(broker.run("--inventories=" + root, step), 0));
+        }
+    }
+
+    private List<MetadataRecord> metadata() throws IOException {
+        return MetadataBatch.parseFrom(TransferFiles.read(new NioDisk(), one.fresh().resolve("a/initial-metadata")).orElseThrow()).getRecordsList();
+    }
+
+    private List<Integer> eligible() throws IOException {
+        return metadata().stream().flatMap(record -> record.getPartition().getEligibleLeaderReplicasList().stream()).toList();
+    }
+
+    @Test
+    void neitherSideSeesWhatTheOtherDoesToALinkedSegment() throws IOException {
+        Path segment = one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "b"));
+        importAll(one);
+        assertTrue(Files.isSameFile(segment, one.fresh().resolve(one.old().relativize(segment))));
+        one.append(T, 0, batch(2, 0, "theirs"));
+        assertEquals("0a 1b", one.imported(T));
+
+        var original = Moves.files(one.old(), true);
+        PartitionLog log = one.open(T);
+        log.truncateTo(1);
+        log.appendAsFollower(batch(1, 1, "ours, and longer"), 0);
+        log.close(true);
+        assertEquals("0a 1ours, and longer", one.imported(T));
+        assertEquals(original, Moves.files(one.old(), true));
+
+        says(one.run("--commit"), 1, "was written to after the import");
+        assertEquals(original, Moves.files(one.old(), true));
+        says(one.run("--commit", "--accept-loss"), 0);
+        assertEquals(Map.of(), Moves.files(one.old(), true));
+    }
+
+    @Test
+    void gapsOfApachesCompactionSurviveRecoveryAndOurs() throws IOException {
+        one.append(T, 0);
+        one.append(T, 2, batch(3, 0, "a"), batch(4, 0, "b"));
+        one.append(T, 10, batch(12, 0, "a"));
+        one.append(T, 20);
+        one.closeCleanly();
+        var original = Moves.files(one.old(), true);
+        importAll(one);
+        assertEquals("3a 4b 12a", one.imported(T));
+
+        PartitionLog log = one.open(T);
+        Cleaning cleaning = log.beginCleaning((CleanPlan.Clean) log.planCleaning(CleanRules.DEFAULT, 20, 9000), CleanRules.DEFAULT, new OffsetMap(4096, 0.9, 100), 9000);
+        for (CleaningStep step = cleaning.next(); step != null; step = cleaning.next()) {
+            step.run();
+            cleaning.done(step);
+        }
+        assertNull(cleaning.failure());
+        log.appendAsLeader(batch(0, 1, "c"), 1, 9000);
+        log.close(true);
+        assertEquals("4b 12a 20c", one.imported(T));
+        assertEquals(original, Moves.files(one.old(), true));
+    }
+
+    @Test
+    void onlyAReplicaWithEverythingMayLeadAndTheOthersAreCutToIt() throws IOException {
+        StoppedBroker two = StoppedBroker.in(root, 2);
+        StoppedBroker three = StoppedBroker.in(root, 3);
+        one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "x"), batch(2, 0, "y"), batch(3, 0, "z"));
+        two.append(T, 0, batch(0, 0, "a"), batch(1, 1, "b"), batch(2, 1, "c"), batch(3, 1, "torn").limit(65));
+        // A power cut took the end of its first segment, and left the second.
+        three.append(T, 0, batch(0, 0, "a"));
+        three.append(T, 2, batch(2, 1, "c"));
+        importAll(one, two, three);
+        assertEquals(List.of("0a", "0a 1b 2c", "0a"), List.of(one.imported(T), two.imported(T), three.imported(T)));
+        assertEquals(List.of(2), eligible());
+    }
+
+    @Test
+    void withoutEpochsTheWatermarkTellsADeposedLeader() throws IOException {
+        StoppedBroker two = StoppedBroker.in(root, 2);
+        one.append(T, 0, message(0, "a"), message(1, "x"), message(2, "y"));
+        one.checkpoint(CheckpointFile.HIGH_WATERMARKS, 1);
+        Path segment = two.append(T, 0, message(0, "a"), message(1, "b"));
+        Files.setLastModifiedTime(segment, FileTime.fromMillis(5000));
+        two.checkpoint(CheckpointFile.HIGH_WATERMARKS, 2);
+        one.closeCleanly();
+        two.closeCleanly();
+        importAll(one, two);
+        assertEquals(List.of("0a", "0a 1b"), List.of(one.imported(T), two.imported(T)));
+        assertEquals(List.of(2), eligible());
+        assertEquals(FileTime.fromMillis(5000), Files.getLastModifiedTime(two.fresh().resolve(two.old().relativize(segment))));
+    }
+
+    @Test
+    void withoutEpochsOrACleanStopReplicasThatContradictEachOtherAreRefused() throws IOException {
+        StoppedBroker two = StoppedBroker.in(root, 2);
+        one.append(T, 0, message(0, "a"), message(1, "x"), message(2, "y"));
+        two.append(T, 0, message(0, "a"), message(1, "b"));
+        Stream.of(one, two).forEach(broker -> says(broker.run("--inventories=" + root, "--survey"), 0));
+        says(one.run("--inventories=" + root, "--nodes=1,2"), 1, "cannot tell which");
+    }
+
+    @Test
+    void committedRecordsThatNobodyHasAreNotGivenUpUnasked() throws IOException {
+        one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "b").put(65, (byte) 9), batch(2, 0, "c"));
+        one.checkpoint(CheckpointFile.HIGH_WATERMARKS, 3);
+        says(one.run("--nodes=1"), 1, "committed up to offset 3, but the best replica ends at 1");
+        assertFalse(Files.exists(one.fresh()));
+        says(one.run("--nodes=1", "--accept-loss"), 0);
+        assertEquals("0a", one.imported(T));
+    }
+
+    @Test
+    void aDryRunReadsWhatOldToolsPrintedAndWritesNothing() throws IOException {
+        one.append(T, 0, batch(0, 0, "a"));
+        one.append("a/gone-0.0123-delete", 0);
+        Path saved = Files.writeString(root.resolve("saved"), """
+                Topic:t\tPartitionCount:1\tReplicationFactor:1\tConfigs:cleanup.policy=compact,delete,message.format.version=0.9.0,message.timestamp.difference.max.ms=5
+                \tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1
+                Current ACLs for resource `TransactionalId:PREFIXED:a:b`:
+                \tUser:bert has Deny permission for operations: Write from hosts: *
+                Quota configs for the default user-principal, client-id 'till' are producer_byte_rate=1.0E7, request_percentage=20.0
+                SCRAM credential configs for user-principal 'anna' are SCRAM-SHA-256=iterations=4096, SCRAM-SHA-512=iterations=8192
+                """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        var before = Moves.files(root, true);
+        says(one.run("--described=" + saved, "--dry-run"), 0, "cleanup.policy=compact,delete,message.timestamp.after.max.ms=5,message.timestamp.before.max.ms=5",
+                "ACLs: 1, quotas: 2, SCRAM credentials: 0", "message.format.version of topic t: there is no such", "SCRAM user anna", "gone-0.0123-delete");
+        assertEquals(before, Moves.files(root, true));
+
+        one.append("b/t-1", 0, batch(0, 0, "a"));
+        says(one.run("--described=" + saved), 1, "t-1: node 1 has more");
+        says(one.run("--described=" + Files.writeString(saved, "\nError while executing topic command")), 1, "saved, line 2");
+    }
+
+    @Test
+void whatTheOldServerPropertiesPromisedIsNotDroppedSilently() throws IOException {
+Files.writeString(one.from(), "\nmin.insync.replicas=2\nlog.retention.hours=-1", StandardOpenOption.APPEND);
+says(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");
+assertTrue(metadata().contains(Records.config(Records.BROKER, "", "min.insync.replicas", "2")));
+}
+
+@Test
+    void mistakesAreNamed() throws IOException {
+        one.append(T, 0, batch(0, 0, "a"));
+        says(one.run(), 1, "--described", "--nodes");
+        says(one.run("--nodes=1, 2"), 1, "nodes [2] are missing");
+        says(one.run("--commit"), 1, "holds no finished import");
+        importAll(one);
+        says(one.run("--nodes=1"), 0, "was already imported");
+        one.append(T, 0, batch(1, 0, "b"));
+        says(one.run("--nodes=1", "--inventories=" + root), 1, "no inventory of node 1 as it is now");
+        says(one.run("--nodes=1"), 1, "an earlier import");
+        Files.writeString(root.resolve("node-1.inventory"), "\n", StandardOpenOption.APPEND);
+        says(one.run("--inventories=" + root), 1, "node-1.inventory is damaged");
+        one.becomes(Files.createSymbolicLink(root.resolve("link"), one.old()));
+        says(one.run("--nodes=1"), 1, "are the same");
+        one.becomes(StoppedBroker.in(root, 2).old());
+        says(one.run("--nodes=1"), 1, "is not empty");
+    }
+
+    @Test
+    void anotherFileSystemTakesACopy() throws IOException {
+        Path memory = Path.of("/dev/shm");
+        assumeTrue(Files.isWritable(memory) && !Files.getFileStore(memory).equals(Files.getFileStore(root)));
+        Path other = Files.createTempDirectory(memory, "import");
+        try {
+            Files.createSymbolicLink(one.fresh(), other);
+            one.append(T, 0, batch(0, 0, "a"));
+            says(one.run("--nodes=1"), 1, "different file systems", "--copy");
+            says(one.run("--nodes=1", "--copy"), 0, "0 B linked");
+            assertEquals("0a", one.imported(T));
+        } finally {
+            Files.delete(one.fresh());
+            Moves.delete(other);
+        }
+    }
+
+    private void fill() throws IOException {
+        StoppedBroker.in(root, 1);
+        one.append(T, 0, message(0, "a"));
+        one.append(T, 1, batch(1, 0, "b"), batch(2, 0, "torn").limit(65));
+    }
+
+    private Transfer transfer(Disk disk) {
+        List<Path> fresh = List.of(one.fresh().resolve("a"), one.fresh().resolve("b"));
+        return new Transfer(disk, new NewNode(one.config(), 1, true, fresh, fresh.getFirst(), new NewNode.Controller("CONTROLLER", "127.0.0.1", 9091, true), false), new PrintWriter(new StringWriter()));
+    }
+
+    private void importOn(Disk disk) throws Exception {
+        transfer(disk).run(one.from(), new Transfer.Cluster(null, List.of(1), List.of(), null), Set.of());
+    }
+
+    @Test
+    void killedAtEveryStepAnImportEndsRightAndLeavesTheOriginal() throws Exception {
+        fill();
+        var original = Moves.files(one.old(), true);
+        DyingDisk whole = DyingDisk.never();
+        importOn(whole);
+        var expected = Moves.files(one.fresh(), false);
+        for (int step = 0; step < whole.steps(); step++) {
+            Moves.delete(one.fresh());
+            DyingDisk dying = new DyingDisk(step);
+            assertThrows(Exception.class, () -> importOn(dying));
+            if (Files.exists(one.fresh().resolve("a/meta.properties"))) {
+                assertEquals(expected, Moves.files(one.fresh(), false), "a node would start after step " + step);
+            }
+            importOn(DyingDisk.never());
+            assertEquals(expected, Moves.files(one.fresh(), false), "step " + step);
+            assertEquals(original, Moves.files(one.old(), true), "step " + step);
+        }
+        assertEquals("0a 1b", one.imported(T));
+        System.out.println("import: killed at each of " + whole.steps() + " steps");
+    }
+
+    @Test
+    void killedAtEveryStepACommitEndsRightOrLeavesTheOriginal() throws Exception {
+        fill();
+        importOn(DyingDisk.never());
+        DyingDisk whole = DyingDisk.never();
+        transfer(whole).commit(false);
+        for (int step = 0; step < whole.steps(); step++) {
+            Moves.delete(one.home());
+            fill();
+            var original = Moves.files(one.old(), true);
+            importOn(DyingDisk.never());
+            DyingDisk dying = new DyingDisk(step);
+            assertThrows(IOException.class, () -> transfer(dying).commit(false));
+            if (Files.exists(one.old().resolve("a/meta.properties"))) {
+                assertEquals(original, Moves.files(one.old(), true), "step " + step);
+            }
+            transfer(DyingDisk.never()).commit(false);
+            assertEquals(Map.of(), Moves.files(one.old(), true), "step " + step);
+            assertEquals("0a 1b", one.imported(T));
+        }
+        System.out.println("commit: killed at each of " + whole.steps() + " steps");
+    }
+}
