@@ -26,6 +26,7 @@
     <module>broker</module>
     <module>tools</module>
     <module>deploy/connect</module>
+    <module>deploy/mirror-3.9</module>
     <module>deploy</module>
     <module>integration-tests/simulation</module>
     <module>integration-tests/fuzzing</module>

@@ -8,9 +8,13 @@
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId></dependency>
-    <!-- Only orders the build: its jars are used as files. -->
+    <!-- These only order the build: their jars are used as files. -->
     <dependency>
       <groupId>io.odradek.thirdparty</groupId><artifactId>odradek-connect</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.odradek.thirdparty</groupId><artifactId>odradek-old-mirror</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

@@ -17,6 +17,8 @@
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.apps.version}</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>${kafka.apps.version}</version></dependency>
+    <!-- MirrorMaker 2: saves us a replicator between clusters. -->
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId><version>${kafka.apps.version}</version></dependency>
     <!-- The converters, and a logger for the worker. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.apps.version}</version></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j-impl</artifactId><version>2.26.1</version></dependency>

@@ -44,6 +44,16 @@
       <outputDirectory>libs/connect</outputDirectory>
       <excludes><exclude>connect-file-*.jar</exclude></excludes>
     </fileSet>
+    <fileSet>
+      <directory>mirror-3.9/target/libs</directory>
+      <outputDirectory>libs/mirror-3.9</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>mirror-3.9/target</directory>
+      <outputDirectory>libs/mirror-3.9</outputDirectory>
+      <includes><include>sbom.json</include></includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <!-- Where Kafka's quickstart looks for it. -->
     <fileSet>
       <directory>connect/target/libs</directory>

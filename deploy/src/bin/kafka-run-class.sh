@@ -42,6 +42,7 @@ declare -A successors=(
   [ExportZkOffsets]='kafka-consumer-groups.sh --reset-offsets --to-current --export'
   [ImportZkOffsets]='kafka-consumer-groups.sh --reset-offsets --from-file FILE --execute'
   [JmxTool]='curl http://HOST:PORT/metrics, with the address in metrics.listener of the configuration'
+  [MirrorMaker]='connect-mirror-maker.sh'
   [PreferredReplicaLeaderElectionCommand]='kafka-leader-election.sh --election-type preferred'
   [QuorumPeerMain]='kafka-server-start.sh: the nodes need no ZooKeeper'
   [SimpleConsumerShell]='kafka-console-consumer.sh --partition N'
@@ -102,6 +103,7 @@ case $class in
   kafka.Kafka) script=kafka-server-start.sh variable=KAFKA_GC_LOG_OPTS ;;
   org.apache.kafka.connect.cli.ConnectStandalone) script=connect-standalone.sh variable=KAFKA_OPTS ;;
   org.apache.kafka.connect.cli.ConnectDistributed) script=connect-distributed.sh variable=KAFKA_OPTS ;;
+  org.apache.kafka.connect.mirror.MirrorMaker) script=connect-mirror-maker.sh variable=KAFKA_OPTS ;;
 esac
 if [ -n "$script" ]; then
   # The scripts take options as a list of words.

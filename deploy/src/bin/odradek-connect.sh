@@ -19,7 +19,7 @@ check_plugin_path() {
 
 # run_worker CLASS NAME USAGE [-daemon] FILE...: becomes the worker with main class CLASS, or leaves it running as NAME.
 run_worker() {
-  local class=$1 name=$2 usage=$3 daemon=no file java logs jar own=
+  local class=$1 name=$2 usage=$3 daemon=no file jar own=
   shift 3
   if [ "${1:-}" = -daemon ]; then daemon=yes; shift; fi
   case ${1:-} in
@@ -30,15 +30,22 @@ run_worker() {
     [ -r "$file" ] || die "The configuration file $file does not exist or may not be read."
   done
   check_plugin_path "$1"
+  for jar in "$ODRADEK_HOME"/libs/connect-file-*.jar; do own=$own:$jar; done
+  start_worker "$name" "$daemon" "$ODRADEK_HOME/libs/connect/*$own" "$class" "$@"
+}
+
+# start_worker NAME DAEMON JARS CLASS ARGUMENT...: the same, once the arguments are checked; DAEMON is yes or no.
+start_worker() {
+  local name=$1 daemon=$2 jars=$3 class=$4 java logs
+  shift 4
   java=$(find_java) || exit 1
   find_logs worker
-  for jar in "$ODRADEK_HOME"/libs/connect-file-*.jar; do own=$own:$jar; done
   # Options are lists of words.
   # shellcheck disable=SC2046,SC2206,SC2207
   local command=("$java" ${KAFKA_HEAP_OPTS:--Xms64m -Xmx2g} ${KAFKA_JVM_PERFORMANCE_OPTS:--XX:+UseSerialGC -Djava.awt.headless=true}
     --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow $(jmx_options)
     -Dkafka.logs.dir="$logs" ${KAFKA_LOG4J_OPTS:-"-Dlog4j2.configurationFile=$ODRADEK_HOME/config/connect-log4j2.xml"} ${KAFKA_OPTS:-}
-    -cp "$ODRADEK_HOME/libs/connect/*$own${CLASSPATH:+:$CLASSPATH}" "$class" "$@")
+    -cp "$jars${CLASSPATH:+:$CLASSPATH}" "$class" "$@")
   if [ "$daemon" = yes ]; then
     nohup "${command[@]}" > "$logs/$name.out" 2>&1 < /dev/null &
   else

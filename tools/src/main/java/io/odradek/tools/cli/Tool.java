@@ -1,6 +1,7 @@
 package io.odradek.tools.cli;
 
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,6 +41,11 @@ public abstract class Tool implements Callable<Integer> {
     /** Whether the option with this name, given without its dashes, stands on the command line. */
     protected final boolean isGiven(String option) {
         return spec.commandLine().getParseResult().hasMatchedOption("--" + option);
+    }
+
+    /** The command line as it was given. */
+    protected final List<String> arguments() {
+        return spec.commandLine().getParseResult().originalArgs();
     }
 
     /** A complaint about the command line, shown with a pointer to the help. */

@@ -1,0 +1,73 @@
+package io.odradek.it.migrate;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.ProcessCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A distribution's commands of mirroring, from one cluster to another.
+ *
+ * @param source its bootstrap servers
+ */
+public record Mirror(Distribution dist, String source, String target) {
+    public static Mirror of(ProcessCluster source, ProcessCluster target) {
+        return new Mirror(Distribution.underTest(), source.bootstrap(), target.bootstrap());
+    }
+
+    public Mirror back() {
+        return new Mirror(dist, /* source= */ target, /* target= */ source);
+    }
+
+    public Command.Result verify(String... more) {
+        return run("kafka-verify-mirror.sh", more);
+    }
+
+    public Command.Result switchOver(String... more) {
+        return run("kafka-switch-mirror.sh", more);
+    }
+
+    /** The shipped configuration for a move, the source being "old"; {@code more} lines win over its own. */
+    public Path migration(Path file, int replicas, String... more) throws IOException {
+        String shipped = shipped("connect-mirror-migrate.properties").replace("factor = 3", "factor = " + replicas);
+        return Files.writeString(file, shipped + String.join("\n", more));
+    }
+
+    /** A file of {@code config}, with the addresses of these clusters. */
+    public String shipped(String name) throws IOException {
+        return Files.readString(dist.home().resolve("config").resolve(name)).replace("localhost:9092", source).replace("localhost:19092", target);
+    }
+
+    /** MirrorMaker; what it prints is beside its configuration. */
+    public Background start(Path configuration) {
+        Path folder = Objects.requireNonNull(configuration.toAbsolutePath().getParent());
+        return Background.start(List.of(dist.script("connect-mirror-maker.sh").toString(), configuration.toAbsolutePath().toString()),
+                folder, Map.of("LOG_DIR", folder.resolve("mirror-logs").toString()), Path.of(configuration + ".out"));
+    }
+
+    /** Until MirrorMaker has created these on the target. */
+    public static void awaitTopics(Background mirrorMaker, ProcessCluster target, Collection<String> topics) {
+        Await.until("the target has " + topics, Duration.ofMinutes(2), () -> {
+            if (!mirrorMaker.isAlive()) {
+                throw new AssertionError("MirrorMaker ended:\n" + mirrorMaker.output());
+            }
+            return target.admin().listTopics().names().get().containsAll(topics);
+        });
+    }
+
+    private Command.Result run(String script, String... more) {
+        var args = new ArrayList<>(List.of("--source-bootstrap-server", source, "--target-bootstrap-server", target));
+        args.addAll(List.of(more));
+        return Command.script(dist, script, args.toArray(String[]::new)).within(Duration.ofMinutes(5)).run();
+    }
+}

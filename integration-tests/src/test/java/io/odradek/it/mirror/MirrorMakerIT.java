@@ -1,0 +1,64 @@
+package io.odradek.it.mirror;
+
+import static io.odradek.it.mirror.VerifyMirrorIT.assertSays;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.odradek.it.LogTails;
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.migrate.Mirror;
+import io.odradek.it.migrate.Population;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Two of our clusters mirror each other by the shipped configuration, saved as Notepad does. */
+@ExtendWith(LogTails.class)
+class MirrorMakerIT {
+    @Test
+    void recordsSettingsAclsAndPositionsArriveUnderTheSourcesName() throws Exception {
+        try (var a = ProcessCluster.start(MigrationIT.guarded("mirror-a", 1));
+                var b = ProcessCluster.start(MigrationIT.guarded("mirror-b", 1))) {
+            new Population(4, 1, 60).settle(a);
+            new Population(1, 1, 60).settle(b);
+            a.admin().createAcls(List.of(mayRead("plain-0"))).all().get();
+            Mirror mirror = Mirror.of(a, b);
+            String text = mirror.shipped("connect-mirror-maker.properties") + """
+                emit.checkpoints.interval.seconds = 1
+                sync.group.offsets.interval.seconds = 1
+                sync.topic.acls.interval.seconds = 1
+                """;
+            Path file = Files.writeString(MigrationIT.beside(b, "mm2.properties"), "\uFEFF" + text.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+            try (var maker = mirror.start(file)) {
+                Mirror.awaitTopics(maker, b, List.of("A.plain-0", "A.compacted-1", "A.transactional-2", "A.configured-3"));
+                Mirror.awaitTopics(maker, a, List.of("B.plain-0"));
+                Await.until("the ACL arrives", Duration.ofMinutes(1),
+                        () -> b.admin().describeAcls(AclBindingFilter.ANY).values().get().contains(mayRead("A.plain-0")));
+                Await.until("a position arrives", Duration.ofMinutes(1), () -> b.admin().listConsumerGroupOffsets("group-0")
+                        .partitionsToOffsetAndMetadata().get().containsKey(new TopicPartition("A.plain-0", 0)));
+                mirror.back().verify("--prefix=B.", "--topic=plain-0", "--skip=groups").ok();
+                var rough = mirror.verify("--prefix=A.", "--topic=[a-z]+-.");
+                assertSays(2, rough, "again; the right target offset");
+                assertFalse(rough.out().contains("[setting]"), rough::toString);
+                assertSays(2, mirror.switchOver("--prefix=A.", "--resume-mirror=A->B"), "has workers");
+                maker.kill();
+            }
+            mirror.switchOver("--prefix=A.", "--topic=[a-z]+-.", "--execute").ok();
+            mirror.verify("--prefix=A.", "--topic=[a-z]+-.").ok();
+        }
+    }
+
+    private static AclBinding mayRead(String topic) {
+        return MigrationIT.acl(ResourceType.TOPIC, topic, PatternType.LITERAL, AclOperation.READ);
+    }
+}

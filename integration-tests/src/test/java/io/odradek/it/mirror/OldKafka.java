@@ -1,0 +1,82 @@
+package io.odradek.it.mirror;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.it.cluster.ApiVersionsProbe;
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One broker of Apache Kafka 0.11 with its ZooKeeper, and that release's own commands. */
+final class OldKafka implements AutoCloseable {
+    private static final Path JARS = Path.of("kafka-0.11/target/dependency").toAbsolutePath();
+
+    private final int port = Ports.free();
+    private final int zooKeeperPort = Ports.free();
+    private final List<Background> processes = new ArrayList<>();
+    private final String java;
+    private final Path folder;
+
+    OldKafka(Path javaHome, Path folder) {
+        assertTrue(Files.isDirectory(JARS), "No jars: run mvn -f integration-tests/kafka-0.11 package");
+        this.java = javaHome.resolve("bin/java").toString();
+        this.folder = folder;
+    }
+
+    void start() throws IOException {
+        serve("org.apache.zookeeper.server.ZooKeeperServerMain", """
+            dataDir=zookeeper
+            clientPortAddress=127.0.0.1
+            clientPort=%d
+            """.formatted(zooKeeperPort));
+        serve("kafka.Kafka", """
+            broker.id=1
+            listeners=PLAINTEXT://%s
+            zookeeper.connect=%s
+            zookeeper.connection.timeout.ms=60000
+            log.dirs=old-data
+            offsets.topic.replication.factor=1
+            offsets.topic.num.partitions=3
+            group.initial.rebalance.delay.ms=0
+            authorizer.class.name=kafka.security.auth.SimpleAclAuthorizer
+            super.users=User:ANONYMOUS
+            """.formatted(bootstrap(), zooKeeper()));
+        Await.until("Kafka 0.11 answers", Duration.ofMinutes(1), () -> ApiVersionsProbe.answers("127.0.0.1", port));
+    }
+
+    String bootstrap() {
+        return "127.0.0.1:" + port;
+    }
+
+    String zooKeeper() {
+        return "127.0.0.1:" + zooKeeperPort;
+    }
+
+    /** A class and its arguments, separated by blanks. */
+    Command command(String words) {
+        return Command.of(java, line(words).stream().skip(1).toArray(String[]::new));
+    }
+
+    private List<String> line(String words) {
+        return Stream.concat(Stream.of(java, "-Xmx512m", "-XX:TieredStopAtLevel=1", "-cp", JARS + "/*"), Stream.of(words.split(" "))).toList();
+    }
+
+    private void serve(String main, String settings) throws IOException {
+        Files.writeString(folder.resolve(main + ".properties"), settings);
+        processes.add(Background.start(line(main + " " + main + ".properties"), folder, Map.of(), folder.resolve(main + ".out")));
+    }
+
+    @Override
+    public void close() {
+        processes.reversed().forEach(Background::close);
+    }
+}

@@ -1,0 +1,69 @@
+package io.odradek.it.mirror;
+
+import static io.odradek.it.mirror.VerifyMirrorIT.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.it.LogTails;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.migrate.Mirror;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** From Apache Kafka 0.11 and back, in all three message formats, with its own clients. {@code -Dmigrate.java8=JAVA_HOME}. */
+@ExtendWith(LogTails.class)
+@EnabledIfSystemProperty(named = "migrate.java8", matches = ".+")
+class OldSourceIT {
+    /** Each is the name of a topic, and its message format. */
+    private static final List<String> TOPICS = List.of("0.9.0", "0.10.2", "0.11.0");
+
+    @Test
+    void groupsGoOnAtTheirRecordThereAndBack() throws Exception {
+        try (var ours = ProcessCluster.start(MigrationIT.guarded("old-source", 1));
+                var old = new OldKafka(Path.of(System.getProperty("migrate.java8")), MigrationIT.beside(ours, "."))) {
+            old.start();
+            for (String topic : TOPICS) {
+                old.command("kafka.admin.TopicCommand --create --partitions 1 --replication-factor 1 --zookeeper " + old.zooKeeper()
+                        + " --topic " + topic + " --config retention.ms=999999999 --config message.format.version=" + topic).run().ok();
+                useTopic(old, old.bootstrap(), topic, 0);
+            }
+            old.command("kafka.admin.AclCommand --add --allow-principal User:shop --operation Write --topic 0.11.0"
+                    + " --authorizer-properties zookeeper.connect=" + old.zooKeeper()).run().ok();
+
+            var in = new Mirror(ours.distribution(), old.bootstrap(), ours.bootstrap());
+            try (var maker = in.start(in.migration(MigrationIT.beside(ours, "in.properties"), 1))) {
+                Mirror.awaitTopics(maker, ours, TOPICS);
+                System.out.println(in.switchOver("--execute", "--wait=60").ok());
+                assertSays(0, in.verify(), "300 equal records, 3 group positions");
+            }
+            assertEquals(1, ours.admin().describeAcls(AclBindingFilter.ANY).values().get().size());
+            TOPICS.forEach(topic -> useTopic(old, ours.bootstrap(), topic, 1));
+
+            Mirror back = in.back();
+            back.switchOver("--resume-mirror=new->old", "--execute").ok();
+            try (var _ = back.start(in.migration(MigrationIT.beside(ours, "back.properties"), 1,
+                    "old->new.enabled = false", "new->old.enabled = true", "old.producer.enable.idempotence = false"))) {
+                System.out.println(back.switchOver("--execute", "--wait=60").ok());
+                assertSays(0, back.verify(), "600 equal records, 3 group positions");
+            }
+            TOPICS.forEach(topic -> useTopic(old, old.bootstrap(), topic, 2));
+        }
+    }
+
+    /** Writes the next hundred numbers; the group reads its next seventy. */
+    private static void useTopic(OldKafka old, String bootstrap, String topic, int turn) {
+        old.command("kafka.tools.ConsoleProducer --broker-list %s --topic %s".formatted(bootstrap, topic)).input(numbers(turn, 100)).run().ok();
+        String read = old.command("kafka.tools.ConsoleConsumer --from-beginning --max-messages 70 --bootstrap-server " + bootstrap
+                + " --topic " + topic + " --consumer-property group.id=of-" + topic).run().ok();
+        assertEquals(numbers(turn, 70), read);
+    }
+
+    private static String numbers(int turn, int count) {
+        return IntStream.range(turn * count, (turn + 1) * count).mapToObj(n -> n + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,83 @@
+package io.odradek.tools.mirror;
+
+import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.cli.Tool;
+import io.odradek.tools.mirror.read.Side;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * What {@code connect-mirror-maker.sh} runs first. Checks the configuration and the clusters, and prints for the script a
+ * line (which MirrorMaker fits them, whether as a daemon, for which targets) and then the configuration.
+ */
+@Command(name = "connect-mirror-maker.sh", description = "Runs Apache's MirrorMaker 2.")
+public final class MirrorMakerStart extends Tool {
+    private static final String PATIENCE_MS = "15000";
+
+    @Parameters(paramLabel = "mm2.properties", description = "The configuration.")
+    private Path file = Path.of("");
+
+    @Option(names = "--clusters", arity = "1..*", paramLabel = "<name>", description = "The targets that this process writes to.")
+    private List<String> targets = new ArrayList<>();
+
+    @Option(names = "-daemon", description = "Run in the background.")
+    private boolean daemon;
+
+    public static void main(String[] args) {
+        Launcher.runAndExit(new MirrorMakerStart(), args);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        var settings = new MirrorSettings(PropertyArguments.load(file));
+        settings.fault().ifPresent(fault -> {
+            throw new Failure(file + ": " + fault);
+        });
+        require(settings.clusters().containsAll(targets), "--clusters takes names of " + settings.clusters());
+        settings.warnings().forEach(warning -> err().println(file + ": " + warning));
+        var flows = settings.flows().stream().filter(flow -> targets.isEmpty() || targets.contains(flow.target())).toList();
+        var topics = new HashMap<String, Set<String>>();
+        boolean old = false;
+        for (String cluster : flows.stream().flatMap(flow -> Stream.of(flow.source(), flow.target())).distinct().toList()) {
+            Properties client = settings.client(cluster);
+            client.put("request.timeout.ms", PATIENCE_MS);
+            client.put("default.api.timeout.ms", PATIENCE_MS);
+            try (var side = new Side("cluster " + cluster, client)) {
+                if (side.isOld()) {
+                    err().printf("The brokers of %s are older than Kafka 2.4: MirrorMaker 3.9 is used.%n", side);
+                    old = true;
+                }
+                topics.put(cluster, side.topics());
+            } catch (Failure e) {
+                // The other flows can run meanwhile, and MirrorMaker keeps trying.
+                err().println(e.getMessage() + ". MirrorMaker starts without that cluster checked.");
+            }
+        }
+        flows.stream().filter(flow -> settings.isResumable(flow) && !settings.flows().contains(flow.reverse())).forEach(flow -> checkTurn(flow, topics));
+        out().printf("mirror-maker %s %s %s%n", old ? "old" : "new", daemon ? "yes" : "no", String.join(" ", targets));
+        out().println(settings.text());
+        return 0;
+    }
+
+    /** The first flow against the direction of an earlier one would append to each topic a copy of itself. */
+    private static void checkTurn(Flow flow, Map<String, Set<String>> topics) {
+        Set<String> onTarget = topics.get(flow.target());
+        boolean turns = topics.getOrDefault(flow.source(), Set.of()).contains(flow.reverse().offsetsTopic());
+        if (turns && onTarget != null && !onTarget.contains(flow.offsetsTopic())) {
+            throw new Failure("%s would copy back all that %s has copied; first run kafka-switch-mirror.sh --resume-mirror '%s' --execute"
+                    .formatted(flow, flow.reverse(), flow));
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.odradek.tools.mirror;
+
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.Tool;
+import io.odradek.tools.mirror.read.Scope;
+import io.odradek.tools.mirror.read.Survey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code kafka-verify-mirror.sh}. */
+@Command(name = "kafka-verify-mirror.sh", sortOptions = false,
+        description = "Compares a cluster with its mirror or import: every record, topic settings, group positions, ACLs.",
+        footer = "Exit status: 0 no difference, 2 differences, 1 not everything could be compared.")
+public final class VerifyMirrorCommand extends Tool {
+    @Mixin
+    private TwoClusters clusters = new TwoClusters();
+
+    @Option(names = "--same-offsets", description = "Records and groups must be at the same offsets, as after an import.")
+    private boolean sameOffsets;
+
+    @Option(names = "--json", description = "One JSON object, with every partition and finding, in place of the table.")
+    private boolean json;
+
+    public static void main(String[] args) {
+        Launcher.runAndExit(new VerifyMirrorCommand(), args);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Scope scope = clusters.scope(sameOffsets ? Scope.Depth.OFFSETS : Scope.Depth.WHOLE);
+        return clusters.run(getClass(), arguments(), (source, target) -> {
+            var report = new Report(Survey.of(source, target, scope), scope);
+            if (json) {
+                out().println(ReportJson.of(report, source, target));
+            } else {
+                report.print(out());
+            }
+            return report.result().status();
+        });
+    }
+}

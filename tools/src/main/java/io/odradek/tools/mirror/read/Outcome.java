@@ -1,0 +1,38 @@
+package io.odradek.tools.mirror.read;
+
+import io.odradek.tools.mirror.compare.Finding;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclBinding;
+
+/**
+ * All that a comparison of two clusters found.
+ *
+ * @param moment all that the source had acknowledged by then was to be compared
+ * @param lackingAcls those of the source that the target does not have
+ * @param general what concerns no single topic
+ */
+public record Outcome(Instant moment, List<Topic> topics, List<AclBinding> lackingAcls, List<Finding> general) {
+    /**
+     * @param lackingSettings what would have to be set on the target
+     * @param own what concerns no single partition
+     */
+    public record Topic(String name, String targetName, Map<String, String> lackingSettings, List<Finding> own, List<Compared> partitions) {
+        public List<Finding> findings() {
+            return Stream.concat(own.stream(), partitions.stream().flatMap(p -> p.findings().stream())).toList();
+        }
+    }
+
+    public List<Compared> partitions() {
+        return topics.stream().flatMap(topic -> topic.partitions.stream()).toList();
+    }
+
+    /** The gravest first. */
+    public List<Finding> findings() {
+        return Stream.concat(general.stream(), topics.stream().flatMap(topic -> topic.findings().stream()))
+                .sorted(Comparator.comparing(Finding::kind)).toList();
+    }
+}
