@@ -18,6 +18,7 @@ import io.odradek.log.io.NioDisk;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.Cleaning;
 import io.odradek.log.partition.CleaningStep;
+import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.tools.transfer.NewNode;
 import io.odradek.tools.transfer.Transfer;
@@ -104,7 +105,10 @@ final class TransferTest {
         assertEquals("3a 4b 12a", one.imported(T));
 
         PartitionLog log = one.open(T);
-        Cleaning cleaning = log.beginCleaning((CleanPlan.Clean) log.planCleaning(CleanRules.DEFAULT, 20, 9000), CleanRules.DEFAULT, new OffsetMap(4096, 0.9, 100), 9000);
+        FlushTask flush = log.beginCheckpoint();
+flush.run();
+log.completeFlush(flush);
+Cleaning cleaning = log.beginCleaning((CleanPlan.Clean) log.planCleaning(CleanRules.DEFAULT, 20, 9000), CleanRules.DEFAULT, new OffsetMap(4096, 0.9, 100), 9000);
         for (CleaningStep step = cleaning.next(); step != null; step = cleaning.next()) {
             step.run();
             cleaning.done(step);

@@ -114,7 +114,8 @@ final class NodeLogs {
             checkpoint(directory, CheckpointFile.LOG_START_OFFSETS, move -> move.log.startOffset());
             checkpoint(directory, CheckpointFile.RECOVERY_POINTS, move -> move.log.endOffset());
             checkpoint(directory, CheckpointFile.HIGH_WATERMARKS, Move::watermark);
-            checkpoint(directory, CheckpointFile.CLEANED_OFFSETS, move -> move.replica.getCleanedTo());
+            // We compact all once more: tombstones that Apache kept before KIP-534 have no horizon, and would stay.
+checkpoint(directory, CheckpointFile.CLEANED_OFFSETS, move -> node.apache() ? move.replica.getCleanedTo() : 0);
             // The epoch that the plan gives every broker: Apache's controllers compare the two.
             CleanShutdownMarker.leave(disk, directory, 0);
         }

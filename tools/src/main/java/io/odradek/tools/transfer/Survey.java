@@ -80,10 +80,10 @@ record Survey(Disk disk, OldNode old, Findings findings) {
         if (!clean) {
             findings.notes().add(directory + " was not closed cleanly: what was not flushed is read and checked");
         }
-        Map<Partition, Long> starts = new CheckpointFile(disk, directory, CheckpointFile.LOG_START_OFFSETS).read();
-        Map<Partition, Long> watermarks = new CheckpointFile(disk, directory, CheckpointFile.HIGH_WATERMARKS).read();
-        Map<Partition, Long> cleaned = new CheckpointFile(disk, directory, CheckpointFile.CLEANED_OFFSETS).read();
-        Map<Partition, Long> flushed = new CheckpointFile(disk, directory, CheckpointFile.RECOVERY_POINTS).read();
+        Map<Partition, Long> starts = checkpoints(directory, CheckpointFile.LOG_START_OFFSETS);
+        Map<Partition, Long> watermarks = checkpoints(directory, CheckpointFile.HIGH_WATERMARKS);
+        Map<Partition, Long> cleaned = checkpoints(directory, CheckpointFile.CLEANED_OFFSETS);
+        Map<Partition, Long> flushed = checkpoints(directory, CheckpointFile.RECOVERY_POINTS);
         List<StoredReplica> replicas = new ArrayList<>();
         for (Path entry : disk.list(directory)) {
             if (!disk.isDirectory(entry) || entry.endsWith(OldNode.METADATA_LOG)) {
@@ -105,7 +105,13 @@ record Survey(Disk disk, OldNode old, Findings findings) {
         return replicas;
     }
 
-    /** Empty where the node keeps none. */
+    /** Apache Kafka creates these files a minute before it first writes to them. */
+private Map<Partition, Long> checkpoints(Path directory, String name) throws IOException {
+Path file = directory.resolve(name);
+return disk.exists(file) && Files.size(file) > 0 ? new CheckpointFile(disk, directory, name).read() : Map.of();
+}
+
+/** Empty where the node keeps none. */
     Optional<StoredMetadata> metadata(Origin origin, OfflineController controller) throws IOException {
         Path folder = old.metadataDir().resolve(OldNode.METADATA_LOG);
         List<Path> files = disk.list(folder);

@@ -5,9 +5,11 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.LinkedDisk;
 import io.odradek.log.text.TextFile;
 import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.transfer.kraft.KraftSnapshot;
 import io.odradek.tools.transfer.plan.ClusterPlan;
 import io.odradek.tools.transfer.plan.Findings;
+import io.odradek.tools.transfer.plan.UncleanElections;
 import io.odradek.tools.transfer.zookeeper.Described;
 import io.odradek.tools.transfer.zookeeper.ZooKeeperMetadata;
 import io.odradek.wire.control.inventory.Inventory;
@@ -164,14 +166,10 @@ public final class Transfer {
     }
 
     private void report(ClusterPlan plan, NodeLogs logs, Set<Option> options) {
-        for (MetadataRecord record : plan.records()) {
-            if (!node.apache() && record.getTopic().getName().equals("__share_group_state")) {
-                findings.leftBehind().add("share groups: their topic is kept, but they are not served here");
-            }
-            if (node.apache() && record.getConfig().getKey().equals("unclean.leader.election.enable") && Boolean.parseBoolean(record.getConfig().getValue())) {
-                findings.notes().add("unclean elections are allowed: where replicas differ, start a broker that is to lead before the others");
-            }
-        }
+if (node.apache()) { UncleanElections.check(plan.records(), PropertyArguments.load(node.config()), findings);
+} else if (plan.records().stream().anyMatch(record -> record.getTopic().getName().equals("__share_group_state"))) {
+findings.leftBehind().add("share groups: their topic is kept, but they are not served here");
+}
         Report report = new Report(out, plan.records());
         if (options.contains(Option.DRY_RUN)) {
             report.topics();
