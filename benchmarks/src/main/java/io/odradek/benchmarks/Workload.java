@@ -17,6 +17,7 @@ enum Workload {
     OUTAGE,
     RECOVERY,
     GROUPS,
+    MIRROR,
     IDLE;
 
     Benchmark benchmark(Options options) {
@@ -34,6 +35,7 @@ enum Workload {
             case OUTAGE -> new OutageBenchmark();
             case RECOVERY -> new RecoveryBenchmark(options.gigabytes);
             case GROUPS -> new GroupBenchmark();
+            case MIRROR -> new MirrorBenchmark(options.seconds);
             case IDLE -> new IdleBenchmark(options.idlePartitions, options.seconds);
         };
     }

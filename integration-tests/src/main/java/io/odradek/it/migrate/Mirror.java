@@ -45,14 +45,21 @@ public record Mirror(Distribution dist, String source, String target) {
 
     /** A file of {@code config}, with the addresses of these clusters. */
     public String shipped(String name) throws IOException {
-        return Files.readString(dist.home().resolve("config").resolve(name)).replace("localhost:9092", source).replace("localhost:19092", target);
+        return Files.readString(dist.home().resolve("config").resolve(name))
+                .replace("localhost:9092", source)
+                .replace("localhost:19092", target);
     }
 
     /** MirrorMaker; what it prints is beside its configuration. */
     public Background start(Path configuration) {
         Path folder = Objects.requireNonNull(configuration.toAbsolutePath().getParent());
-        return Background.start(List.of(dist.script("connect-mirror-maker.sh").toString(), configuration.toAbsolutePath().toString()),
-                folder, Map.of("LOG_DIR", folder.resolve("mirror-logs").toString()), Path.of(configuration + ".out"));
+        return Background.start(
+                List.of(
+                        dist.script("connect-mirror-maker.sh").toString(),
+                        configuration.toAbsolutePath().toString()),
+                folder,
+                Map.of("LOG_DIR", folder.resolve("mirror-logs").toString()),
+                Path.of(configuration + ".out"));
     }
 
     /** Until MirrorMaker has created these on the target. */
@@ -68,6 +75,8 @@ public record Mirror(Distribution dist, String source, String target) {
     private Command.Result run(String script, String... more) {
         var args = new ArrayList<>(List.of("--source-bootstrap-server", source, "--target-bootstrap-server", target));
         args.addAll(List.of(more));
-        return Command.script(dist, script, args.toArray(String[]::new)).within(Duration.ofMinutes(5)).run();
+        return Command.script(dist, script, args.toArray(String[]::new))
+                .within(Duration.ofMinutes(5))
+                .run();
     }
 }

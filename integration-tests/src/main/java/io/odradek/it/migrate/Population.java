@@ -63,16 +63,21 @@ public record Population(int topics, int groups, int records) {
 
     public record Topic(String name, Kind kind, int partitions, String group) {
         public List<TopicPartition> topicPartitions() {
-            return IntStream.range(0, partitions).mapToObj(p -> new TopicPartition(name, p)).toList();
+            return IntStream.range(0, partitions)
+                    .mapToObj(p -> new TopicPartition(name, p))
+                    .toList();
         }
     }
 
     /** {@code plain-0}, {@code compacted-1}, {@code transactional-2}, and so on; read by {@code group-0} and so on. */
     public List<Topic> all() {
-        return IntStream.range(0, topics).mapToObj(t -> {
-            Kind kind = Kind.values()[t % Kind.values().length];
-            return new Topic(kind.name().toLowerCase(Locale.ROOT) + "-" + t, kind, 1 + t % 3, "group-" + t % groups);
-        }).toList();
+        return IntStream.range(0, topics)
+                .mapToObj(t -> {
+                    Kind kind = Kind.values()[t % Kind.values().length];
+                    return new Topic(
+                            kind.name().toLowerCase(Locale.ROOT) + "-" + t, kind, 1 + t % 3, "group-" + t % groups);
+                })
+                .toList();
     }
 
     public void settle(ProcessCluster cluster) throws InterruptedException, ExecutionException {
@@ -83,11 +88,17 @@ public record Population(int topics, int groups, int records) {
     public void settle(String bootstrap, int replicas) throws InterruptedException, ExecutionException {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             admin.createTopics(all().stream()
-                    .map(t -> new NewTopic(t.name, t.partitions, (short) replicas).configs(t.kind.settings))
-                    .toList()).all().get();
-            var ends = all().stream().flatMap(t -> t.topicPartitions().stream())
+                            .map(t -> new NewTopic(t.name, t.partitions, (short) replicas).configs(t.kind.settings))
+                            .toList())
+                    .all()
+                    .get();
+            var ends = all().stream()
+                    .flatMap(t -> t.topicPartitions().stream())
                     .collect(Collectors.toMap(p -> p, _ -> OffsetSpec.latest()));
-            Await.until("every partition is led", Duration.ofMinutes(2), () -> !admin.listOffsets(ends).all().get().isEmpty());
+            Await.until(
+                    "every partition is led",
+                    Duration.ofMinutes(2),
+                    () -> !admin.listOffsets(ends).all().get().isEmpty());
             write(bootstrap);
             commit(admin);
         }
@@ -128,7 +139,8 @@ public record Population(int topics, int groups, int records) {
                     boolean inside = topic.kind == Kind.TRANSACTIONAL;
                     for (int p = 0; p < topic.partitions; p++) {
                         for (int n = records * round / ROUNDS; n < records * (round + 1) / ROUNDS; n++) {
-                            sent.add((inside ? transactional : plain).send(record(topic, p, n, time, inside && aborts)));
+                            sent.add(
+                                    (inside ? transactional : plain).send(record(topic, p, n, time, inside && aborts)));
                         }
                     }
                 }
@@ -149,12 +161,15 @@ public record Population(int topics, int groups, int records) {
         var positions = new TreeMap<String, Map<TopicPartition, OffsetAndMetadata>>();
         for (Topic topic : all()) {
             for (TopicPartition partition : topic.topicPartitions()) {
-                positions.computeIfAbsent(topic.group, _ -> new HashMap<>())
+                positions
+                        .computeIfAbsent(topic.group, _ -> new HashMap<>())
                         .put(partition, new OffsetAndMetadata(chance.nextInt(records + 1), "of " + topic.group));
             }
         }
         for (var group : positions.entrySet()) {
-            admin.alterConsumerGroupOffsets(group.getKey(), group.getValue()).all().get();
+            admin.alterConsumerGroupOffsets(group.getKey(), group.getValue())
+                    .all()
+                    .get();
         }
     }
 }

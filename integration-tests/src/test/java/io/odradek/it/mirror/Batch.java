@@ -52,8 +52,10 @@ final class Batch implements AutoCloseable {
     private volatile boolean reading;
 
     Batch(Population population, int number, int batches) {
-        this.topics = IntStream.range(0, population.topics()).filter(t -> t % population.groups() % batches == number)
-                .mapToObj(population.all()::get).toList();
+        this.topics = IntStream.range(0, population.topics())
+                .filter(t -> t % population.groups() % batches == number)
+                .mapToObj(population.all()::get)
+                .toList();
         this.pause = Duration.ofMillis(100 + 2L * population.topics());
         this.next = new AtomicInteger(population.records());
         topics.stream().flatMap(topic -> topic.topicPartitions().stream()).forEach(partition -> {
@@ -74,7 +76,9 @@ final class Batch implements AutoCloseable {
 
     void startReading(ProcessCluster cluster) {
         reading = true;
-        topics.stream().collect(Collectors.groupingBy(Population.Topic::group, Collectors.mapping(Population.Topic::name, Collectors.toList())))
+        topics.stream()
+                .collect(Collectors.groupingBy(
+                        Population.Topic::group, Collectors.mapping(Population.Topic::name, Collectors.toList())))
                 .forEach((group, names) -> readers.add(threads.submit(() -> read(cluster, group, names))));
     }
 
@@ -98,14 +102,16 @@ final class Batch implements AutoCloseable {
     long awaitRead() {
         var now = new HashMap<TopicPartition, Set<Integer>>();
         owed.forEach((partition, numbers) -> now.put(partition, Set.copyOf(numbers)));
-        now.forEach((partition, numbers) -> await("every record of " + partition + " is read",
+        now.forEach((partition, numbers) -> await(
+                "every record of " + partition + " is read",
                 () -> requireNonNull(read.get(partition)).containsAll(numbers)));
         return now.values().stream().mapToLong(Set::size).sum();
     }
 
     private boolean write(String bootstrap) throws Exception {
         try (var plain = Population.producer(bootstrap, Map.of());
-                var transactional = Population.producer(bootstrap, Map.of("transactional.id", topics.getFirst().name()))) {
+                var transactional = Population.producer(
+                        bootstrap, Map.of("transactional.id", topics.getFirst().name()))) {
             transactional.initTransactions();
             while (writing) {
                 writeRound(next.get(), plain, transactional);
@@ -117,7 +123,8 @@ final class Batch implements AutoCloseable {
     }
 
     /** Of every three rounds, one aborts its transaction and overwrites keys of compacted topics; neither need be read. */
-    private void writeRound(int n, KafkaProducer<String, String> plain, KafkaProducer<String, String> transactional) throws Exception {
+    private void writeRound(int n, KafkaProducer<String, String> plain, KafkaProducer<String, String> transactional)
+            throws Exception {
         boolean passing = n % 3 == 0;
         var sent = new ArrayList<Future<RecordMetadata>>();
         var lasting = new ArrayList<TopicPartition>();
@@ -125,8 +132,12 @@ final class Batch implements AutoCloseable {
         for (Population.Topic topic : topics) {
             boolean inside = topic.kind() == Population.Kind.TRANSACTIONAL;
             for (TopicPartition partition : topic.topicPartitions()) {
-                var like = Population.record(topic, partition.partition(), n, System.currentTimeMillis(), inside && passing);
-                var record = passing ? like : new ProducerRecord<>(like.topic(), like.partition(), "once-" + n, like.value(), like.headers());
+                var like = Population.record(
+                        topic, partition.partition(), n, System.currentTimeMillis(), inside && passing);
+                var record = passing
+                        ? like
+                        : new ProducerRecord<>(
+                                like.topic(), like.partition(), "once-" + n, like.value(), like.headers());
                 sent.add((inside ? transactional : plain).send(record));
                 if (!passing || !(inside || topic.kind() == Population.Kind.COMPACTED)) {
                     lasting.add(partition);
@@ -145,13 +156,23 @@ final class Batch implements AutoCloseable {
     }
 
     private void read(ProcessCluster cluster, String group, List<String> names) {
-        var settings = cluster.client(Map.of("group.id", group, "auto.offset.reset", "none", "isolation.level", "read_committed",
-                "group.protocol", group.hashCode() % 2 == 0 ? "classic" : "consumer", "fetch.max.wait.ms", "200"));
+        var settings = cluster.client(Map.of(
+                "group.id",
+                group,
+                "auto.offset.reset",
+                "none",
+                "isolation.level",
+                "read_committed",
+                "group.protocol",
+                group.hashCode() % 2 == 0 ? "classic" : "consumer",
+                "fetch.max.wait.ms",
+                "200"));
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(names);
             while (reading) {
                 for (var record : consumer.poll(Duration.ofMillis(100))) {
-                    int n = Integer.parseInt(new String(record.headers().lastHeader("n").value(), UTF_8));
+                    int n = Integer.parseInt(
+                            new String(record.headers().lastHeader("n").value(), UTF_8));
                     var before = requireNonNull(read.get(new TopicPartition(record.topic(), record.partition())));
                     assertTrue(before.isEmpty() || before.last() < n, () -> "read again or out of order: " + record);
                     assertFalse(String.valueOf(record.value()).startsWith(Population.ABORTED), record::toString);
@@ -164,9 +185,11 @@ final class Batch implements AutoCloseable {
 
     private void await(String what, Callable<Boolean> condition) {
         Await.until(what, DEADLINE, () -> {
-            Stream.concat(writers.stream(), readers.stream()).filter(client -> client.state() == Future.State.FAILED).forEach(client -> {
-                throw new AssertionError("a client failed", client.exceptionNow());
-            });
+            Stream.concat(writers.stream(), readers.stream())
+                    .filter(client -> client.state() == Future.State.FAILED)
+                    .forEach(client -> {
+                        throw new AssertionError("a client failed", client.exceptionNow());
+                    });
             return condition.call();
         });
     }

@@ -22,15 +22,18 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The steps of docs/migrate.md, from Apache Kafka and back, under clients that are switched in three batches: every group reads
- * every acknowledged record once, in order. {@code -Dmigrate.full=true}: three nodes a side, 100 topics, 20 groups.
+ * every acknowledged record once, in order. Runs with {@code -Dmigrate=small}, or {@code full}: three nodes a side,
+ * 100 topics, 20 groups.
  */
 @ExtendWith(LogTails.class)
+@EnabledIfSystemProperty(named = "migrate", matches = "small|full")
 class MigrationIT {
-    private static final boolean FULL = Boolean.getBoolean("migrate.full");
+    private static final boolean FULL = "full".equals(System.getProperty("migrate"));
     private static final int NODES = FULL ? 3 : 1;
     private static final Population POPULATION = FULL ? Population.FULL : Population.SMALL;
     private static final String WAIT = "--wait=120";
@@ -46,7 +49,8 @@ class MigrationIT {
                 var third = new Batch(POPULATION, 2, 3)) {
             var batches = List.of(first, second, third);
             POPULATION.settle(apache);
-            var acls = Set.of(acl(ResourceType.TOPIC, "plain-0", PatternType.LITERAL, AclOperation.WRITE),
+            var acls = Set.of(
+                    acl(ResourceType.TOPIC, "plain-0", PatternType.LITERAL, AclOperation.WRITE),
                     acl(ResourceType.GROUP, "group-", PatternType.PREFIXED, AclOperation.READ));
             apache.admin().createAcls(acls).all().get();
             for (Batch batch : batches) {
@@ -55,7 +59,12 @@ class MigrationIT {
             }
             say("clients run on Apache Kafka");
             moveIn(apache, ours, batches);
-            assertEquals(acls, Set.copyOf(ours.admin().describeAcls(AclBindingFilter.ANY).values().get()));
+            assertEquals(
+                    acls,
+                    Set.copyOf(ours.admin()
+                            .describeAcls(AclBindingFilter.ANY)
+                            .values()
+                            .get()));
             moveBack(apache, ours, batches);
             for (Batch batch : batches) {
                 batch.awaitWrites();
@@ -69,10 +78,14 @@ class MigrationIT {
     private void moveIn(ProcessCluster apache, ProcessCluster ours, List<Batch> batches) throws Exception {
         Mirror in = Mirror.of(apache, ours);
         try (var maker = in.start(in.migration(beside(ours, "in.properties"), NODES))) {
-            Mirror.awaitTopics(maker, ours, POPULATION.all().stream().map(Population.Topic::name).toList());
+            Mirror.awaitTopics(
+                    maker,
+                    ours,
+                    POPULATION.all().stream().map(Population.Topic::name).toList());
             say(in.verify("--skip", "groups,settings,acls", WAIT).ok());
             batches.forEach(Batch::awaitRead);
-            assertSays(2, in.switchOver("--topic", batches.getFirst().topics(), "--execute"), "has members on the source");
+            assertSays(
+                    2, in.switchOver("--topic", batches.getFirst().topics(), "--execute"), "has members on the source");
             together(batches.get(0), in, ours);
             consumersFirst(batches.get(1), in, ours);
             producersFirst(batches.get(2), in, ours);
@@ -83,8 +96,14 @@ class MigrationIT {
 
     private void moveBack(ProcessCluster apache, ProcessCluster ours, List<Batch> batches) throws Exception {
         Mirror back = Mirror.of(ours, apache);
-        Path turned = back.back().migration(beside(ours, "back.properties"), NODES, "old->new.enabled = false", "new->old.enabled = true");
-        assertSays(1, Command.script(back.dist(), "connect-mirror-maker.sh", turned.toString()).run(), "--resume-mirror 'new->old'");
+        Path turned = back.back()
+                .migration(
+                        beside(ours, "back.properties"), NODES, "old->new.enabled = false", "new->old.enabled = true");
+        assertSays(
+                1,
+                Command.script(back.dist(), "connect-mirror-maker.sh", turned.toString())
+                        .run(),
+                "--resume-mirror 'new->old'");
         back.switchOver("--resume-mirror", "new->old", "--execute", WAIT).ok();
         try (var _ = back.start(turned)) {
             say(back.verify("--skip", "groups", WAIT).ok());
@@ -139,11 +158,14 @@ class MigrationIT {
     }
 
     static ClusterSpec guarded(String name, int nodes) {
-        return ApacheKafka.spec(name, nodes).with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+        return ApacheKafka.spec(name, nodes)
+                .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("super.users", "User:ANONYMOUS");
     }
 
     static AclBinding acl(ResourceType type, String name, PatternType pattern, AclOperation operation) {
-        return new AclBinding(new ResourcePattern(type, name, pattern), new AccessControlEntry("User:shop", "*", operation, AclPermissionType.ALLOW));
+        return new AclBinding(
+                new ResourcePattern(type, name, pattern),
+                new AccessControlEntry("User:shop", "*", operation, AclPermissionType.ALLOW));
     }
 }

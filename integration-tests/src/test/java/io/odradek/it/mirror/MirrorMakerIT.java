@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -33,20 +35,43 @@ class MirrorMakerIT {
             new Population(1, 1, 60).settle(b);
             a.admin().createAcls(List.of(mayRead("plain-0"))).all().get();
             Mirror mirror = Mirror.of(a, b);
+            write(a, "resumed-0", "copied before", "new");
+            write(b, "A.resumed-0", "copied before");
+            mirror.switchOver("--prefix=A.", "--resume-mirror=A->B", "--execute")
+                    .ok();
             String text = mirror.shipped("connect-mirror-maker.properties") + """
+                plugin.discovery = service_load
                 emit.checkpoints.interval.seconds = 1
                 sync.group.offsets.interval.seconds = 1
                 sync.topic.acls.interval.seconds = 1
                 """;
-            Path file = Files.writeString(MigrationIT.beside(b, "mm2.properties"), "\uFEFF" + text.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+            Path file = Files.writeString(
+                    MigrationIT.beside(b, "mm2.properties"),
+                    "\uFEFF" + text.replace("\n", "\r\n"),
+                    StandardCharsets.UTF_16LE);
             try (var maker = mirror.start(file)) {
-                Mirror.awaitTopics(maker, b, List.of("A.plain-0", "A.compacted-1", "A.transactional-2", "A.configured-3"));
+                Mirror.awaitTopics(
+                        maker, b, List.of("A.plain-0", "A.compacted-1", "A.transactional-2", "A.configured-3"));
                 Mirror.awaitTopics(maker, a, List.of("B.plain-0"));
-                Await.until("the ACL arrives", Duration.ofMinutes(1),
-                        () -> b.admin().describeAcls(AclBindingFilter.ANY).values().get().contains(mayRead("A.plain-0")));
-                Await.until("a position arrives", Duration.ofMinutes(1), () -> b.admin().listConsumerGroupOffsets("group-0")
-                        .partitionsToOffsetAndMetadata().get().containsKey(new TopicPartition("A.plain-0", 0)));
-                mirror.back().verify("--prefix=B.", "--topic=plain-0", "--skip=groups").ok();
+                Await.until(
+                        "the ACL arrives",
+                        Duration.ofMinutes(1),
+                        () -> b.admin()
+                                .describeAcls(AclBindingFilter.ANY)
+                                .values()
+                                .get()
+                                .contains(mayRead("A.plain-0")));
+                Await.until(
+                        "a position arrives",
+                        Duration.ofMinutes(1),
+                        () -> b.admin()
+                                .listConsumerGroupOffsets("group-0")
+                                .partitionsToOffsetAndMetadata()
+                                .get()
+                                .containsKey(new TopicPartition("A.plain-0", 0)));
+                mirror.back()
+                        .verify("--prefix=B.", "--topic=plain-0", "--skip=groups")
+                        .ok();
                 var rough = mirror.verify("--prefix=A.", "--topic=[a-z]+-.");
                 assertSays(2, rough, "again; the right target offset");
                 assertFalse(rough.out().contains("[setting]"), rough::toString);
@@ -55,6 +80,15 @@ class MirrorMakerIT {
             }
             mirror.switchOver("--prefix=A.", "--topic=[a-z]+-.", "--execute").ok();
             mirror.verify("--prefix=A.", "--topic=[a-z]+-.").ok();
+        }
+    }
+
+    private static void write(ProcessCluster cluster, String topic, String... values) throws Exception {
+        cluster.createTopic(topic, 1, 1, Map.of("retention.ms", "-1"));
+        try (var producer = Population.producer(cluster.bootstrap(), Map.of())) {
+            for (String value : values) {
+                producer.send(new ProducerRecord<>(topic, 0, 1L, "key", value)).get();
+            }
         }
     }
 

@@ -67,12 +67,16 @@ final class OldKafka implements AutoCloseable {
     }
 
     private List<String> line(String words) {
-        return Stream.concat(Stream.of(java, "-Xmx512m", "-XX:TieredStopAtLevel=1", "-cp", JARS + "/*"), Stream.of(words.split(" "))).toList();
+        return Stream.concat(
+                        Stream.of(java, "-Xmx512m", "-XX:TieredStopAtLevel=1", "-cp", JARS + "/*"),
+                        Stream.of(words.split(" ")))
+                .toList();
     }
 
     private void serve(String main, String settings) throws IOException {
         Files.writeString(folder.resolve(main + ".properties"), settings);
-        processes.add(Background.start(line(main + " " + main + ".properties"), folder, Map.of(), folder.resolve(main + ".out")));
+        processes.add(Background.start(
+                line(main + " " + main + ".properties"), folder, Map.of(), folder.resolve(main + ".out")));
     }
 
     @Override

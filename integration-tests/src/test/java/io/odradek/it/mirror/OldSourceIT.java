@@ -28,12 +28,17 @@ class OldSourceIT {
                 var old = new OldKafka(Path.of(System.getProperty("migrate.java8")), MigrationIT.beside(ours, "."))) {
             old.start();
             for (String topic : TOPICS) {
-                old.command("kafka.admin.TopicCommand --create --partitions 1 --replication-factor 1 --zookeeper " + old.zooKeeper()
-                        + " --topic " + topic + " --config retention.ms=999999999 --config message.format.version=" + topic).run().ok();
+                old.command("kafka.admin.TopicCommand --create --partitions 1 --replication-factor 1 --zookeeper "
+                                + old.zooKeeper() + " --topic " + topic
+                                + " --config retention.ms=999999999 --config message.format.version=" + topic)
+                        .run()
+                        .ok();
                 useTopic(old, old.bootstrap(), topic, 0);
             }
             old.command("kafka.admin.AclCommand --add --allow-principal User:shop --operation Write --topic 0.11.0"
-                    + " --authorizer-properties zookeeper.connect=" + old.zooKeeper()).run().ok();
+                            + " --authorizer-properties zookeeper.connect=" + old.zooKeeper())
+                    .run()
+                    .ok();
 
             var in = new Mirror(ours.distribution(), old.bootstrap(), ours.bootstrap());
             try (var maker = in.start(in.migration(MigrationIT.beside(ours, "in.properties"), 1))) {
@@ -41,13 +46,23 @@ class OldSourceIT {
                 System.out.println(in.switchOver("--execute", "--wait=60").ok());
                 assertSays(0, in.verify(), "300 equal records, 3 group positions");
             }
-            assertEquals(1, ours.admin().describeAcls(AclBindingFilter.ANY).values().get().size());
+            assertEquals(
+                    1,
+                    ours.admin()
+                            .describeAcls(AclBindingFilter.ANY)
+                            .values()
+                            .get()
+                            .size());
             TOPICS.forEach(topic -> useTopic(old, ours.bootstrap(), topic, 1));
 
             Mirror back = in.back();
             back.switchOver("--resume-mirror=new->old", "--execute").ok();
-            try (var _ = back.start(in.migration(MigrationIT.beside(ours, "back.properties"), 1,
-                    "old->new.enabled = false", "new->old.enabled = true", "old.producer.enable.idempotence = false"))) {
+            try (var _ = back.start(in.migration(
+                    MigrationIT.beside(ours, "back.properties"),
+                    1,
+                    "old->new.enabled = false",
+                    "new->old.enabled = true",
+                    "old.producer.enable.idempotence = false"))) {
                 System.out.println(back.switchOver("--execute", "--wait=60").ok());
                 assertSays(0, back.verify(), "600 equal records, 3 group positions");
             }
@@ -57,13 +72,22 @@ class OldSourceIT {
 
     /** Writes the next hundred numbers; the group reads its next seventy. */
     private static void useTopic(OldKafka old, String bootstrap, String topic, int turn) {
-        old.command("kafka.tools.ConsoleProducer --broker-list %s --topic %s".formatted(bootstrap, topic)).input(numbers(turn, 100)).run().ok();
-        String read = old.command("kafka.tools.ConsoleConsumer --from-beginning --max-messages 70 --bootstrap-server " + bootstrap
-                + " --topic " + topic + " --consumer-property group.id=of-" + topic).run().ok();
+        old.command("kafka.tools.ConsoleProducer --broker-list %s --topic %s".formatted(bootstrap, topic))
+                .input(numbers(turn, 100))
+                .run()
+                .ok();
+        // This console consumer commits what it has polled, printed or not.
+        String read = old.command("kafka.tools.ConsoleConsumer --from-beginning --max-messages 70 --bootstrap-server "
+                        + bootstrap + " --topic " + topic
+                        + " --consumer-property max.poll.records=1 --consumer-property group.id=of-" + topic)
+                .run()
+                .ok();
         assertEquals(numbers(turn, 70), read);
     }
 
     private static String numbers(int turn, int count) {
-        return IntStream.range(turn * count, (turn + 1) * count).mapToObj(n -> n + "\n").collect(Collectors.joining());
+        return IntStream.range(turn * count, (turn + 1) * count)
+                .mapToObj(n -> n + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -35,7 +35,8 @@ class VerifyMirrorIT {
 
     @AfterAll
     void stop() {
-        try (source; target) {
+        try (source;
+                target) {
             // Both are closed, whichever fails.
         }
     }
@@ -48,7 +49,11 @@ class VerifyMirrorIT {
         write("p-header", 10, records -> records.get(2).headers().add("more", null));
         write("p-setting", 10, _ -> {});
         var shorter = new AlterConfigOp(new ConfigEntry("retention.ms", "86400000"), AlterConfigOp.OpType.SET);
-        target.admin().incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "p-setting"), List.of(shorter))).all().get();
+        target.admin()
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "p-setting"), List.of(shorter)))
+                .all()
+                .get();
         commit(source, "right", "p-clean", 9);
         commit(target, "right", "p-clean", 7);
         commit(source, "wrong", "p-clean", 9);
@@ -76,7 +81,10 @@ class VerifyMirrorIT {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(record("open", 3, "undecided")).get();
-            assertSays(1, mirror.verify("--topic", "open", "--wait", "0"), "offsets 6 to 6 of the source lie behind an open transaction");
+            assertSays(
+                    1,
+                    mirror.verify("--topic", "open", "--wait", "0"),
+                    "offsets 6 to 6 of the source lie behind an open transaction");
         }
         assertSays(1, mirror.verify("--topic", "open,opne"), "'opne' matches no topic");
         assertSays(1, Mirror.of(source, source).verify(), "lead to the same brokers");
@@ -86,8 +94,12 @@ class VerifyMirrorIT {
     void aSwitchFindsTheRecordFromTheEndOfALongLogWithDuplicates() throws Exception {
         write("long", 20_000, records -> records.addAll(19_950, List.copyOf(records.subList(17_000, 19_950))));
         commit(source, "late", "long", 19_992);
-        mirror.switchOver("--topic", "long", "--allow", "duplicates", "--execute").ok();
-        var positions = target.admin().listConsumerGroupOffsets("late").partitionsToOffsetAndMetadata().get();
+        mirror.switchOver("--topic", "long", "--allow", "duplicates", "--execute")
+                .ok();
+        var positions = target.admin()
+                .listConsumerGroupOffsets("late")
+                .partitionsToOffsetAndMetadata()
+                .get();
         assertEquals(Map.of(new TopicPartition("long", 0), new OffsetAndMetadata(19_990 + 2_950)), positions);
     }
 
@@ -97,7 +109,8 @@ class VerifyMirrorIT {
     }
 
     /** The source begins with an aborted record and its marker, so its offsets are two ahead. */
-    private void write(String topic, int count, java.util.function.Consumer<List<ProducerRecord<String, String>>> plant) throws Exception {
+    private void write(String topic, int count, java.util.function.Consumer<List<ProducerRecord<String, String>>> plant)
+            throws Exception {
         source.createTopic(topic, 1, 1, Map.of());
         target.createTopic(topic, 1, 1, Map.of());
         var copies = new ArrayList<ProducerRecord<String, String>>();
@@ -125,6 +138,9 @@ class VerifyMirrorIT {
     }
 
     private static void commit(ProcessCluster cluster, String group, String topic, long offset) throws Exception {
-        cluster.admin().alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset))).all().get();
+        cluster.admin()
+                .alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
+                .all()
+                .get();
     }
 }

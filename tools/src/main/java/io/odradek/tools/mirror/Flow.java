@@ -7,8 +7,11 @@ import java.util.Optional;
 /** One direction of MirrorMaker, by the names that its configuration gives the clusters. */
 record Flow(String source, String target) {
     static Optional<Flow> parse(String text) {
-        List<String> names = Arrays.stream(text.split("->", -1)).map(String::strip).toList();
-        return names.size() == 2 && !names.contains("") ? Optional.of(new Flow(names.getFirst(), names.getLast())) : Optional.empty();
+        List<String> names =
+                Arrays.stream(text.split("->", -1)).map(String::strip).toList();
+        return names.size() == 2 && !names.contains("")
+                ? Optional.of(new Flow(names.getFirst(), names.getLast()))
+                : Optional.empty();
     }
 
     Flow reverse() {

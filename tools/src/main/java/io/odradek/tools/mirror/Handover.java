@@ -50,7 +50,8 @@ final class Handover implements Change {
         this.scope = scope;
         this.rewind = rewind;
         this.outcome = Survey.of(source, target, scope);
-        outcome.partitions().forEach(p -> groups.addAll(p.pair().source().positions().keySet()));
+        outcome.partitions()
+                .forEach(p -> groups.addAll(p.pair().source().positions().keySet()));
     }
 
     @Override
@@ -58,11 +59,16 @@ final class Handover implements Change {
         var obstacles = new ArrayList<>(outcome.findings());
         obstacles.removeIf(finding -> !finding.counts(scope.allowed()) || MENDED.contains(finding.kind()));
         if (!outcome.lackingAcls().isEmpty() && target.acls().isEmpty()) {
-            obstacles.add(new Finding(Kind.ACL, target.toString(), "takes no ACLs; set authorizer.class.name there, or give --skip acls"));
+            obstacles.add(new Finding(
+                    Kind.ACL,
+                    target.toString(),
+                    "takes no ACLs; set authorizer.class.name there, or give --skip acls"));
         }
         for (Side side : List.of(source, target)) {
-            new Groups(side).running(groups).forEach(group -> obstacles.add(
-                    new Finding(Kind.POSITION, "group " + group, "has members on %s; stop them first".formatted(side))));
+            new Groups(side)
+                    .running(groups)
+                    .forEach(group -> obstacles.add(new Finding(
+                            Kind.POSITION, "group " + group, "has members on %s; stop them first".formatted(side))));
         }
         if (!obstacles.isEmpty()) {
             return obstacles;
@@ -71,8 +77,9 @@ final class Handover implements Change {
         for (Compared compared : outcome.partitions()) {
             TopicPartition partition = compared.pair().source().partition();
             for (String group : compared.pair().source().positions().keySet()) {
-                obstacle(compared, group, now.getOrDefault(partition, Map.of())).ifPresent(text -> obstacles.add(
-                        new Finding(Kind.POSITION, partition.toString(), "group " + group + " " + text)));
+                obstacle(compared, group, now.getOrDefault(partition, Map.of()))
+                        .ifPresent(text -> obstacles.add(
+                                new Finding(Kind.POSITION, partition.toString(), "group " + group + " " + text)));
             }
         }
         return obstacles;
@@ -88,7 +95,8 @@ final class Handover implements Change {
             return Optional.of("is at a record that the target no longer has; let it read on at the source");
         }
         if (there != null && there.offset() > right && !rewind) {
-            return Optional.of("has come to offset %d on the target; --rewind sets it back to %d".formatted(there.offset(), right));
+            return Optional.of("has come to offset %d on the target; --rewind sets it back to %d"
+                    .formatted(there.offset(), right));
         }
         return Optional.empty();
     }
@@ -98,24 +106,45 @@ final class Handover implements Change {
         var rows = new ArrayList<List<String>>();
         for (Compared compared : outcome.partitions()) {
             TopicPartition partition = compared.pair().target().partition();
-            compared.translated().forEach((group, offset) -> rows.add(List.of(group, partition.topic(), "" + partition.partition(),
-                    "" + onSource(compared, group).offset(), "" + offset)));
+            compared.translated()
+                    .forEach((group, offset) -> rows.add(List.of(
+                            group,
+                            partition.topic(),
+                            "" + partition.partition(),
+                            "" + onSource(compared, group).offset(),
+                            "" + offset)));
         }
         rows.sort(Comparator.comparing(List::getFirst));
         Table.print(out, List.of("GROUP", "TOPIC", "PARTITION", "SOURCE-OFFSET", "TARGET-OFFSET"), rows);
-        Report.section(out, "To be taken from the source",
-                outcome.findings().stream().filter(f -> f.kind() == Kind.SETTING || f.kind() == Kind.ACL).toList());
-        var ends = outcome.partitions().stream().map(p -> p.pair().source())
+        Report.section(
+                out,
+                "To be taken from the source",
+                outcome.findings().stream()
+                        .filter(f -> f.kind() == Kind.SETTING || f.kind() == Kind.ACL)
+                        .toList());
+        Report.section(
+                out,
+                "Left as they are",
+                outcome.findings().stream()
+                        .filter(f -> f.kind() == Kind.POSITION && f.sourceOffset() == null)
+                        .toList());
+        var ends = outcome.partitions().stream()
+                .map(p -> p.pair().source())
                 .collect(Collectors.toMap(PartitionPair.Half::partition, PartitionPair.Half::end));
         var now = source.ends(ends.keySet());
-        warn(out, "Still written on the source, so start no producer on the target",
+        warn(
+                out,
+                "Still written on the source, so start no producer on the target",
                 ends.keySet().stream().filter(p -> !Objects.equals(ends.get(p), now.get(p))));
-        warn(out, "These groups also have positions that --topic leaves out",
+        warn(
+                out,
+                "These groups also have positions that --topic leaves out",
                 new Groups(source).positions(groups).keySet().stream().filter(p -> !ends.containsKey(p)));
     }
 
     private static void warn(PrintWriter out, String warning, Stream<TopicPartition> partitions) {
-        String topics = partitions.map(TopicPartition::topic).distinct().sorted().collect(Collectors.joining(", "));
+        String topics =
+                partitions.map(TopicPartition::topic).distinct().sorted().collect(Collectors.joining(", "));
         if (!topics.isEmpty()) {
             out.printf("%n%s: %s%n", warning, topics);
         }
@@ -123,24 +152,41 @@ final class Handover implements Change {
 
     @Override
     public void execute() {
-        outcome.topics().stream().filter(topic -> !topic.lackingSettings().isEmpty()).forEach(this::configure);
+        outcome.topics().stream()
+                .filter(topic -> !topic.lackingSettings().isEmpty())
+                .forEach(this::configure);
         var positions = new TreeMap<String, Map<TopicPartition, OffsetAndMetadata>>();
         for (Compared compared : outcome.partitions()) {
             // Without the leader epoch, which means nothing in another cluster.
-            compared.translated().forEach((group, offset) -> positions.computeIfAbsent(group, _ -> new HashMap<>())
-                    .put(compared.pair().target().partition(), new OffsetAndMetadata(offset, onSource(compared, group).metadata())));
+            compared.translated()
+                    .forEach((group, offset) -> positions
+                            .computeIfAbsent(group, _ -> new HashMap<>())
+                            .put(
+                                    compared.pair().target().partition(),
+                                    new OffsetAndMetadata(
+                                            offset, onSource(compared, group).metadata())));
         }
-        positions.forEach((group, offsets) -> target.await("commit for group " + group, target.admin().alterConsumerGroupOffsets(group, offsets).all()));
+        positions.forEach((group, offsets) -> target.await(
+                "commit for group " + group,
+                target.admin().alterConsumerGroupOffsets(group, offsets).all()));
         // Last, for they may take rights from this user.
-        outcome.lackingAcls().stream().gather(Gatherers.windowFixed(ACLS_AT_ONCE))
-                .forEach(acls -> target.await("create ACLs", target.admin().createAcls(acls).all()));
+        outcome.lackingAcls().stream()
+                .gather(Gatherers.windowFixed(ACLS_AT_ONCE))
+                .forEach(acls -> target.await(
+                        "create ACLs", target.admin().createAcls(acls).all()));
     }
 
     private void configure(Outcome.Topic topic) {
         Collection<AlterConfigOp> changes = topic.lackingSettings().entrySet().stream()
-                .map(e -> new AlterConfigOp(new ConfigEntry(e.getKey(), e.getValue()), AlterConfigOp.OpType.SET)).toList();
-        target.await("set %s of %s (--ignore-setting leaves a key as it is)".formatted(topic.lackingSettings(), topic.targetName()),
-                target.admin().incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic.targetName()), changes)).all());
+                .map(e -> new AlterConfigOp(new ConfigEntry(e.getKey(), e.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        target.await(
+                "set %s of %s (--ignore-setting leaves a key as it is)"
+                        .formatted(topic.lackingSettings(), topic.targetName()),
+                target.admin()
+                        .incrementalAlterConfigs(
+                                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic.targetName()), changes))
+                        .all());
     }
 
     private static OffsetAndMetadata onSource(Compared compared, String group) {

@@ -29,7 +29,11 @@ public final class MirrorMakerStart extends Tool {
     @Parameters(paramLabel = "mm2.properties", description = "The configuration.")
     private Path file = Path.of("");
 
-    @Option(names = "--clusters", arity = "1..*", paramLabel = "<name>", description = "The targets that this process writes to.")
+    @Option(
+            names = "--clusters",
+            arity = "1..*",
+            paramLabel = "<name>",
+            description = "The targets that this process writes to.")
     private List<String> targets = new ArrayList<>();
 
     @Option(names = "-daemon", description = "Run in the background.")
@@ -47,10 +51,15 @@ public final class MirrorMakerStart extends Tool {
         });
         require(settings.clusters().containsAll(targets), "--clusters takes names of " + settings.clusters());
         settings.warnings().forEach(warning -> err().println(file + ": " + warning));
-        var flows = settings.flows().stream().filter(flow -> targets.isEmpty() || targets.contains(flow.target())).toList();
+        var flows = settings.flows().stream()
+                .filter(flow -> targets.isEmpty() || targets.contains(flow.target()))
+                .toList();
         var topics = new HashMap<String, Set<String>>();
         boolean old = false;
-        for (String cluster : flows.stream().flatMap(flow -> Stream.of(flow.source(), flow.target())).distinct().toList()) {
+        for (String cluster : flows.stream()
+                .flatMap(flow -> Stream.of(flow.source(), flow.target()))
+                .distinct()
+                .toList()) {
             Properties client = settings.client(cluster);
             client.put("request.timeout.ms", PATIENCE_MS);
             client.put("default.api.timeout.ms", PATIENCE_MS);
@@ -61,11 +70,13 @@ public final class MirrorMakerStart extends Tool {
                 }
                 topics.put(cluster, side.topics());
             } catch (Failure e) {
-                // The other flows can run meanwhile, and MirrorMaker keeps trying.
+                // MirrorMaker may get through with settings or plug-ins that only it knows.
                 err().println(e.getMessage() + ". MirrorMaker starts without that cluster checked.");
             }
         }
-        flows.stream().filter(flow -> settings.isResumable(flow) && !settings.flows().contains(flow.reverse())).forEach(flow -> checkTurn(flow, topics));
+        flows.stream()
+                .filter(flow -> settings.isResumable(flow) && !settings.flows().contains(flow.reverse()))
+                .forEach(flow -> checkTurn(flow, topics));
         out().printf("mirror-maker %s %s %s%n", old ? "old" : "new", daemon ? "yes" : "no", String.join(" ", targets));
         out().println(settings.text());
         return 0;
@@ -74,10 +85,12 @@ public final class MirrorMakerStart extends Tool {
     /** The first flow against the direction of an earlier one would append to each topic a copy of itself. */
     private static void checkTurn(Flow flow, Map<String, Set<String>> topics) {
         Set<String> onTarget = topics.get(flow.target());
-        boolean turns = topics.getOrDefault(flow.source(), Set.of()).contains(flow.reverse().offsetsTopic());
+        boolean turns = topics.getOrDefault(flow.source(), Set.of())
+                .contains(flow.reverse().offsetsTopic());
         if (turns && onTarget != null && !onTarget.contains(flow.offsetsTopic())) {
-            throw new Failure("%s would copy back all that %s has copied; first run kafka-switch-mirror.sh --resume-mirror '%s' --execute"
-                    .formatted(flow, flow.reverse(), flow));
+            throw new Failure(
+                    "%s would copy back all that %s has copied; first run kafka-switch-mirror.sh --resume-mirror '%s' --execute"
+                            .formatted(flow, flow.reverse(), flow));
         }
     }
 }

@@ -15,18 +15,30 @@ record MirrorSettings(Properties file) {
     private static final String EXCLUDE = "config.properties.exclude";
 
     /** What MirrorMaker leaves out by default, and what Kafka 4 has dropped: one unknown key, and the topic is not created. */
-    private static final String EXCLUDED = String.join(",", "follower.replication.throttled.replicas", "leader.replication.throttled.replicas",
-            "message.timestamp.difference.max.ms", "message.timestamp.type", "unclean.leader.election.enable", "min.insync.replicas",
-            "message.format.version", "message.downconversion.enable");
+    private static final String EXCLUDED = String.join(
+            ",",
+            "follower.replication.throttled.replicas",
+            "leader.replication.throttled.replicas",
+            "message.timestamp.difference.max.ms",
+            "message.timestamp.type",
+            "unclean.leader.election.enable",
+            "min.insync.replicas",
+            "message.format.version",
+            "message.downconversion.enable");
 
     List<String> clusters() {
-        return Arrays.stream(file.getProperty("clusters", "").split(",")).map(String::strip).filter(name -> !name.isEmpty()).toList();
+        return Arrays.stream(file.getProperty("clusters", "").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** Those that are enabled. */
     List<Flow> flows() {
-        return clusters().stream().flatMap(source -> clusters().stream().map(target -> new Flow(source, target)))
-                .filter(flow -> first(flow + ".enabled").equalsIgnoreCase("true")).toList();
+        return clusters().stream()
+                .flatMap(source -> clusters().stream().map(target -> new Flow(source, target)))
+                .filter(flow -> first(flow + ".enabled").equalsIgnoreCase("true"))
+                .toList();
     }
 
     /** Why MirrorMaker must not start so. */
@@ -36,37 +48,48 @@ record MirrorSettings(Properties file) {
         }
         for (String cluster : clusters()) {
             if (client(cluster).getProperty("bootstrap.servers", "").isBlank()) {
-                return Optional.of("%s.bootstrap.servers is not set; give it the addresses of some brokers".formatted(cluster));
+                return Optional.of(
+                        "%s.bootstrap.servers is not set; give it the addresses of some brokers".formatted(cluster));
             }
         }
         return flows().stream()
                 .filter(flow -> flows().contains(flow.reverse()) && keepsNames(flow) && keepsNames(flow.reverse()))
-                .filter(flow -> Stream.of("topics", "topics.exclude").allMatch(key -> of(flow, key).equals(of(flow.reverse(), key))))
+                .filter(flow -> Stream.of("topics", "topics.exclude")
+                        .allMatch(key -> of(flow, key).equals(of(flow.reverse(), key))))
                 .findFirst()
-                .map(flow -> "%s and %s would copy the same records to and fro for ever under IdentityReplicationPolicy; enable only one"
-                        .formatted(flow, flow.reverse()));
+                .map(flow ->
+                        "%s and %s would copy the same records to and fro for ever under IdentityReplicationPolicy; enable only one"
+                                .formatted(flow, flow.reverse()));
     }
 
     List<String> warnings() {
         if (flows().isEmpty()) {
-            return List.of("no flow is enabled, so no topic is copied; set %s.enabled = true".formatted(new Flow(clusters().get(0), clusters().get(1))));
+            return List.of("no flow is enabled, so no topic is copied; set %s.enabled = true"
+                    .formatted(new Flow(clusters().get(0), clusters().get(1))));
         }
-        return flows().stream().map(Flow::source).distinct()
-                .filter(source -> file.stringPropertyNames().stream().noneMatch(key -> key.endsWith("isolation.level") && key.startsWith(source)))
-                .map("records of aborted transactions are copied as if committed, unless %s.consumer.isolation.level = read_committed"::formatted)
+        return flows().stream()
+                .map(Flow::source)
+                .distinct()
+                .filter(source -> file.stringPropertyNames().stream()
+                        .noneMatch(key -> key.endsWith("isolation.level") && key.startsWith(source)))
+                .map(
+                        "records of aborted transactions are copied as if committed, unless %s.consumer.isolation.level = read_committed"
+                                ::formatted)
                 .toList();
     }
 
     /** Whether it keeps the names of topics, and its progress where {@link Resumption} puts it. */
     boolean isResumable(Flow flow) {
-        return keepsNames(flow) && file.stringPropertyNames().stream().noneMatch(key -> key.endsWith("offset.storage.topic"));
+        return keepsNames(flow)
+                && file.stringPropertyNames().stream().noneMatch(key -> key.endsWith("offset.storage.topic"));
     }
 
     /** The settings of an admin client for that cluster. */
     Properties client(String cluster) {
         var client = new Properties();
         for (String prefix : List.of("", cluster + ".", cluster + ".admin.")) {
-            file.stringPropertyNames().stream().filter(key -> key.startsWith(prefix))
+            file.stringPropertyNames().stream()
+                    .filter(key -> key.startsWith(prefix))
                     .forEach(key -> client.setProperty(key.substring(prefix.length()), file.getProperty(key)));
         }
         return client;
@@ -77,7 +100,8 @@ record MirrorSettings(Properties file) {
         var all = new Properties();
         all.setProperty(EXCLUDE, file.getProperty("config.properties.blacklist", EXCLUDED));
         // MirrorMaker takes "true " for false.
-        file.forEach((key, value) -> all.put(key, key.toString().endsWith("enabled") ? value.toString().strip() : value));
+        file.forEach((key, value) -> all.put(
+                key, key.toString().endsWith("enabled") ? value.toString().strip() : value));
         var bytes = new ByteArrayOutputStream();
         all.store(bytes, null);
         return bytes.toString(StandardCharsets.ISO_8859_1);
@@ -93,6 +117,11 @@ record MirrorSettings(Properties file) {
     }
 
     private String first(String... keys) {
-        return Arrays.stream(keys).map(file::getProperty).filter(Objects::nonNull).findFirst().orElse("").strip();
+        return Arrays.stream(keys)
+                .map(file::getProperty)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("")
+                .strip();
     }
 }

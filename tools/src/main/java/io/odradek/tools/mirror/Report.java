@@ -49,54 +49,102 @@ record Report(Outcome outcome, Scope scope) {
     }
 
     Result result(List<Finding> findings) {
-        return findings.stream().filter(finding -> finding.counts(scope.allowed()))
+        return findings.stream()
+                .filter(finding -> finding.counts(scope.allowed()))
                 .map(finding -> finding.kind() == Kind.UNREAD ? Result.INCOMPLETE : Result.DIFFERENT)
-                .max(Comparator.naturalOrder()).orElse(Result.SAME);
+                .max(Comparator.naturalOrder())
+                .orElse(Result.SAME);
     }
 
     void print(PrintWriter out) {
-        Table.print(out, List.of("TOPIC", "PARTITIONS", "SOURCE-RECORDS", "TARGET-RECORDS", "EQUAL", "SOURCE-SUM", "TARGET-SUM", "POSITIONS", "FOUND"),
+        Table.print(
+                out,
+                List.of(
+                        "TOPIC",
+                        "PARTITIONS",
+                        "SOURCE-RECORDS",
+                        "TARGET-RECORDS",
+                        "EQUAL",
+                        "SOURCE-SUM",
+                        "TARGET-SUM",
+                        "POSITIONS",
+                        "FOUND"),
                 outcome.topics().stream().map(Report::row).toList());
         List<Finding> all = outcome.findings();
-        var differences = all.stream().filter(f -> f.counts(scope.allowed()) && f.kind() != Kind.UNREAD).toList();
-        var allowed = all.stream().filter(f -> scope.allowed().contains(f.kind())).toList();
-        var left = all.stream().filter(f -> f.kind() == Kind.UNREAD || f.kind().weight() == Kind.Weight.NOTE).toList();
+        var differences = all.stream()
+                .filter(f -> f.counts(scope.allowed()) && f.kind() != Kind.UNREAD)
+                .toList();
+        var allowed =
+                all.stream().filter(f -> scope.allowed().contains(f.kind())).toList();
+        var left = all.stream()
+                .filter(f -> f.kind() == Kind.UNREAD || f.kind().weight() == Kind.Weight.NOTE)
+                .toList();
         section(out, "Differences", differences);
         section(out, "Allowed", allowed);
         section(out, "Not compared", left);
         List<Compared> partitions = outcome.partitions();
-        out.printf("%nUp to %s: %s, %s, %s, %s.%n", outcome.moment(), Finding.number(outcome.topics().size(), "topic"),
-                Finding.number(partitions.size(), "partition"), Finding.number(sum(partitions, Compared::equal), "equal record"),
+        out.printf(
+                "%nUp to %s: %s, %s, %s, %s.%n",
+                outcome.moment(),
+                Finding.number(outcome.topics().size(), "topic"),
+                Finding.number(partitions.size(), "partition"),
+                Finding.number(sum(partitions, Compared::equal), "equal record"),
                 Finding.number(positions(partitions), "group position"));
-        out.println(switch (result()) {
-            case SAME -> "No difference" + (left.isEmpty() ? "" : " in what was compared") + (allowed.isEmpty() ? "." : ", but those allowed.");
-            case INCOMPLETE -> "Incomplete: not everything could be read.";
-            case DIFFERENT -> Finding.number(differences.size(), "difference") + ".";
-        });
+        out.println(
+                switch (result()) {
+                    case SAME ->
+                        "No difference" + (left.isEmpty() ? "" : " in what was compared")
+                                + (allowed.isEmpty() ? "." : ", but those allowed.");
+                    case INCOMPLETE -> "Incomplete: not everything could be read.";
+                    case DIFFERENT -> Finding.number(differences.size(), "difference") + ".";
+                });
     }
 
     static void section(PrintWriter out, String title, List<Finding> findings) {
         if (!findings.isEmpty()) {
             out.printf("%n%s:%n", title);
         }
-        findings.stream().collect(Collectors.groupingBy(Finding::kind, TreeMap::new, Collectors.toList())).forEach((kind, all) -> {
-            all.stream().limit(SHOWN_OF_A_KIND).forEach(f -> out.printf("  [%s] %s: %s%n", kind, f.subject(), f.text()));
-            if (all.size() > SHOWN_OF_A_KIND) {
-                out.printf("  [%s] %d more; kafka-verify-mirror.sh --json lists all%n", kind, all.size() - SHOWN_OF_A_KIND);
-            }
-        });
+        findings.stream()
+                .collect(Collectors.groupingBy(Finding::kind, TreeMap::new, Collectors.toList()))
+                .forEach((kind, all) -> {
+                    all.stream()
+                            .limit(SHOWN_OF_A_KIND)
+                            .forEach(f -> out.printf("  [%s] %s: %s%n", kind, f.subject(), f.text()));
+                    if (all.size() > SHOWN_OF_A_KIND) {
+                        out.printf(
+                                "  [%s] %d more; kafka-verify-mirror.sh --json lists all%n",
+                                kind, all.size() - SHOWN_OF_A_KIND);
+                    }
+                });
     }
 
     private static List<String> row(Outcome.Topic topic) {
         List<Compared> all = topic.partitions();
-        String found = topic.findings().stream().map(Finding::kind).distinct().sorted().map(Kind::toString).collect(Collectors.joining(","));
-        return Stream.<Object>of(topic.name(), all.size(), sum(all, p -> p.source().records()), sum(all, p -> p.target().records()),
-                sum(all, Compared::equal), checksum(all, Compared::source), checksum(all, Compared::target), positions(all),
-                found.isEmpty() ? "-" : found).map(Object::toString).toList();
+        String found = topic.findings().stream()
+                .map(Finding::kind)
+                .distinct()
+                .sorted()
+                .map(Kind::toString)
+                .collect(Collectors.joining(","));
+        return Stream.<Object>of(
+                        topic.name(),
+                        all.size(),
+                        sum(all, p -> p.source().records()),
+                        sum(all, p -> p.target().records()),
+                        sum(all, Compared::equal),
+                        checksum(all, Compared::source),
+                        checksum(all, Compared::target),
+                        positions(all),
+                        found.isEmpty() ? "-" : found)
+                .map(Object::toString)
+                .toList();
     }
 
     private static String checksum(List<Compared> partitions, Function<Compared, Compared.Read> side) {
-        long sum = partitions.stream().map(side).flatMapToLong(read -> LongStream.of(read.keys(), read.values(), read.headers())).reduce(0, Marks::mix);
+        long sum = partitions.stream()
+                .map(side)
+                .flatMapToLong(read -> LongStream.of(read.keys(), read.values(), read.headers()))
+                .reduce(0, Marks::mix);
         return partitions.isEmpty() ? "-" : HexFormat.of().toHexDigits((int) sum);
     }
 

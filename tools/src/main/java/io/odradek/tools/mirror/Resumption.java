@@ -42,8 +42,21 @@ final class Resumption implements Change {
         this.target = target;
         this.flow = flow;
         allowed.addAll(given.allowed());
-        this.outcome = Survey.of(source, target, new Scope(given.topics(), null, given.prefix(), EnumSet.allOf(Scope.Part.class), Set.of(),
-                allowed, given.isolation(), given.patience(), given.depth(), given.threads(), given.workDir()));
+        this.outcome = Survey.of(
+                source,
+                target,
+                new Scope(
+                        given.topics(),
+                        null,
+                        given.prefix(),
+                        EnumSet.allOf(Scope.Part.class),
+                        Set.of(),
+                        allowed,
+                        given.isolation(),
+                        given.patience(),
+                        given.depth(),
+                        given.threads(),
+                        given.workDir()));
     }
 
     @Override
@@ -56,19 +69,38 @@ final class Resumption implements Change {
     }
 
     private static Optional<Finding> running(Flow flow, Side itsTarget) {
-        return new Groups(itsTarget).workers().filter(groups -> groups.contains(flow.group()))
-                .map(_ -> new Finding(Kind.POSITION, "MirrorMaker " + flow, "has workers on %s; stop them first".formatted(itsTarget)));
+        return new Groups(itsTarget)
+                .workers()
+                .filter(groups -> groups.contains(flow.group()))
+                .map(_ -> new Finding(
+                        Kind.POSITION,
+                        "MirrorMaker " + flow,
+                        "has workers on %s; stop them first".formatted(itsTarget)));
     }
 
     @Override
     public void describe(PrintWriter out) {
-        Table.print(out, List.of("TOPIC", "PARTITION", "COPY-FROM", "SOURCE-END"), outcome.partitions().stream().map(compared -> {
-            var half = compared.pair().source();
-            long from = compared.lastCopied().orElse(compared.source().start() - 1) + 1;
-            return List.of(half.partition().topic(), "" + half.partition().partition(), "" + from, "" + half.end());
-        }).toList());
-        if (new Groups(source).workers().isEmpty() || new Groups(target).workers().isEmpty()) {
-            out.printf("%nOld brokers do not tell whether MirrorMaker runs: neither %s nor %s may.%n", flow, flow.reverse());
+        Table.print(
+                out,
+                List.of("TOPIC", "PARTITION", "COPY-FROM", "SOURCE-END"),
+                outcome.partitions().stream()
+                        .map(compared -> {
+                            var half = compared.pair().source();
+                            long from = compared.lastCopied()
+                                            .orElse(compared.source().start() - 1)
+                                    + 1;
+                            return List.of(
+                                    half.partition().topic(),
+                                    "" + half.partition().partition(),
+                                    "" + from,
+                                    "" + half.end());
+                        })
+                        .toList());
+        if (new Groups(source).workers().isEmpty()
+                || new Groups(target).workers().isEmpty()) {
+            out.printf(
+                    "%nOld brokers do not tell whether MirrorMaker runs: neither %s nor %s may.%n",
+                    flow, flow.reverse());
         }
     }
 
@@ -76,16 +108,23 @@ final class Resumption implements Change {
     public void execute() {
         String topic = flow.offsetsTopic();
         if (!target.topics().contains(topic)) {
-            int brokers = target.await("count brokers", target.admin().describeCluster().nodes()).size();
-            var wanted = new NewTopic(topic, PARTITIONS, (short) Math.min(3, brokers)).configs(Map.of("cleanup.policy", "compact"));
-            target.await("create " + topic, target.admin().createTopics(List.of(wanted)).all());
+            int brokers = target.await(
+                            "count brokers", target.admin().describeCluster().nodes())
+                    .size();
+            var wanted = new NewTopic(topic, PARTITIONS, (short) Math.min(3, brokers))
+                    .configs(Map.of("cleanup.policy", "compact"));
+            target.await(
+                    "create " + topic,
+                    target.admin().createTopics(List.of(wanted)).all());
         }
         Properties settings = target.properties();
         // Repeats do no harm here, and old message formats know no idempotence.
         settings.put("enable.idempotence", "false");
         settings.put("acks", "all");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            var sent = outcome.partitions().stream().map(compared -> producer.send(note(compared))).toList();
+            var sent = outcome.partitions().stream()
+                    .map(compared -> producer.send(note(compared)))
+                    .toList();
             sent.forEach(answer -> target.await("write to " + topic, answer));
         }
     }
@@ -93,9 +132,12 @@ final class Resumption implements Change {
     /** Connect looks a key up by its bytes, so the order of the names counts. */
     private ProducerRecord<String, String> note(Compared compared) {
         TopicPartition partition = compared.pair().source().partition();
-        var place = Json.object("cluster", flow.source(), "partition", partition.partition(), "topic", partition.topic());
+        var place =
+                Json.object("cluster", flow.source(), "partition", partition.partition(), "topic", partition.topic());
         OptionalLong last = compared.lastCopied();
-        return new ProducerRecord<>(flow.offsetsTopic(), Json.write(List.of("MirrorSourceConnector", place)),
+        return new ProducerRecord<>(
+                flow.offsetsTopic(),
+                Json.write(List.of("MirrorSourceConnector", place)),
                 last.isEmpty() ? null : Json.write(Json.object("offset", last.getAsLong())));
     }
 }

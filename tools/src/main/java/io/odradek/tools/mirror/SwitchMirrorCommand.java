@@ -12,8 +12,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-switch-mirror.sh}. */
-@Command(name = "kafka-switch-mirror.sh", sortOptions = false,
-        description = "Readies a mirror for stopped clients: each group at exactly its next record, all topic settings, all ACLs.",
+@Command(
+        name = "kafka-switch-mirror.sh",
+        sortOptions = false,
+        description =
+                "Readies a mirror for stopped clients: each group at exactly its next record, all topic settings, all ACLs.",
         footer = "Exit status: 0 done, or possible; 2 refused, and nothing changed; 1 an error.")
 public final class SwitchMirrorCommand extends Tool {
     private static final int REFUSED = 2;
@@ -24,11 +27,16 @@ public final class SwitchMirrorCommand extends Tool {
     @Option(names = "--execute", description = "Change the target. Without it, only say what would be done.")
     private boolean execute;
 
-    @Option(names = "--rewind", description = "Set back groups that have come further on the target, as in a rehearsal.")
+    @Option(
+            names = "--rewind",
+            description = "Set back groups that have come further on the target, as in a rehearsal.")
     private boolean rewind;
 
-    @Option(names = "--resume-mirror", paramLabel = "<source->target>",
-            description = "Instead, let MirrorMaker's flow of this name begin behind what the target has: for the way back.")
+    @Option(
+            names = "--resume-mirror",
+            paramLabel = "<source->target>",
+            description =
+                    "Instead, let MirrorMaker's flow of this name begin behind what the target has: for the way back.")
     private @Nullable String flow;
 
     public static void main(String[] args) {
@@ -38,18 +46,31 @@ public final class SwitchMirrorCommand extends Tool {
     @Override
     public Integer call() throws Exception {
         Scope scope = clusters.scope(Scope.Depth.ENDS);
-        Flow resumed = flow == null ? null : Flow.parse(flow)
-                .orElseThrow(() -> usage("--resume-mirror takes two of MirrorMaker's cluster names, in quotes: 'new->old'"));
-        require(resumed == null || !(rewind || isGiven("group")), "--resume-mirror moves no group: leave out --group and --rewind");
-        return clusters.run(getClass(), arguments(), (source, target) -> carryOut(
-                resumed == null ? new Handover(source, target, scope, rewind) : new Resumption(source, target, scope, resumed)));
+        Flow resumed = flow == null
+                ? null
+                : Flow.parse(flow)
+                        .orElseThrow(() -> usage(
+                                "--resume-mirror takes two of MirrorMaker's cluster names, in quotes: 'new->old'"));
+        require(
+                resumed == null || !(rewind || isGiven("group")),
+                "--resume-mirror moves no group: leave out --group and --rewind");
+        return clusters.run(
+                getClass(),
+                arguments(),
+                (source, target) -> carryOut(
+                        resumed == null
+                                ? new Handover(source, target, scope, rewind)
+                                : new Resumption(source, target, scope, resumed)));
     }
 
     private int carryOut(Change change) {
         List<Finding> obstacles = change.obstacles();
         if (!obstacles.isEmpty()) {
             Report.section(err(), "Nothing was changed, because of", obstacles);
-            obstacles.stream().map(Finding::kind).distinct().filter(kind -> kind.weight() == Kind.Weight.ALLOWABLE)
+            obstacles.stream()
+                    .map(Finding::kind)
+                    .distinct()
+                    .filter(kind -> kind.weight() == Kind.Weight.ALLOWABLE)
                     .forEach(kind -> err().printf("--allow %s accepts those of that kind.%n", kind));
             return REFUSED;
         }

@@ -22,46 +22,87 @@ import picocli.CommandLine.Option;
 
 /** The options by which a command reaches a source and a target, and chooses what of them it means. */
 final class TwoClusters {
-    @Option(names = "--source-bootstrap-server", required = true, paramLabel = "<host:port,...>", description = "Brokers of the original.")
+    @Option(
+            names = "--source-bootstrap-server",
+            required = true,
+            paramLabel = "<host:port,...>",
+            description = "Brokers of the original.")
     private String sourceServer = "";
 
-    @Option(names = "--target-bootstrap-server", required = true, paramLabel = "<host:port,...>", description = "Brokers of the copy.")
+    @Option(
+            names = "--target-bootstrap-server",
+            required = true,
+            paramLabel = "<host:port,...>",
+            description = "Brokers of the copy.")
     private String targetServer = "";
 
-    @Option(names = "--source-command-config", paramLabel = "<file>", description = "A properties file for the clients of the source.")
+    @Option(
+            names = "--source-command-config",
+            paramLabel = "<file>",
+            description = "A properties file for the clients of the source.")
     private @Nullable Path sourceConfig;
 
-    @Option(names = "--target-command-config", paramLabel = "<file>", description = "A properties file for the clients of the target.")
+    @Option(
+            names = "--target-command-config",
+            paramLabel = "<file>",
+            description = "A properties file for the clients of the target.")
     private @Nullable Path targetConfig;
 
-    @Option(names = "--topic", paramLabel = "<regex,...>", description = "Topics, as the source calls them. Default: all.")
+    @Option(
+            names = "--topic",
+            paramLabel = "<regex,...>",
+            description = "Topics, as the source calls them. Default: all.")
     private List<String> topics = new ArrayList<>();
 
-    @Option(names = "--group", paramLabel = "<regex,...>", description = "Groups. Default: all that have a position in these topics.")
+    @Option(
+            names = "--group",
+            paramLabel = "<regex,...>",
+            description = "Groups. Default: all that have a position in these topics.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(names = "--prefix", paramLabel = "<text>", description = "What DefaultReplicationPolicy puts before names, such as 'A.'.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "<text>",
+            description = "What DefaultReplicationPolicy puts before names, such as 'A.'.")
     private String prefix = "";
 
     @Option(names = "--skip", split = ",", paramLabel = "<part>", description = "Leave out: ${COMPLETION-CANDIDATES}.")
     private Set<Scope.Part> skipped = new HashSet<>();
 
-    @Option(names = "--ignore-setting", split = "\\s*,\\s*", splitSynopsisLabel = ",", paramLabel = "<key>", description = "Topic settings that are meant to differ.")
+    @Option(
+            names = "--ignore-setting",
+            split = "\\s*,\\s*",
+            splitSynopsisLabel = ",",
+            paramLabel = "<key>",
+            description = "Topic settings that are meant to differ.")
     private Set<String> ignoredSettings = new HashSet<>();
 
-    @Option(names = "--allow", split = ",", paramLabel = "<kind>", description = "Accept: duplicates, source-duplicates, appended, superseded.")
+    @Option(
+            names = "--allow",
+            split = ",",
+            paramLabel = "<kind>",
+            description = "Accept: duplicates, source-duplicates, appended, superseded.")
     private Set<Kind> allowed = new HashSet<>();
 
-    @Option(names = "--isolation-level", paramLabel = "<level>", description = "read_committed (default), or read_uncommitted: aborted records, too.")
+    @Option(
+            names = "--isolation-level",
+            paramLabel = "<level>",
+            description = "read_committed (default), or read_uncommitted: aborted records, too.")
     private IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
 
-    @Option(names = "--wait", paramLabel = "<seconds>", description = "For the mirror to catch up and transactions to end. Default: 30.")
+    @Option(
+            names = "--wait",
+            paramLabel = "<seconds>",
+            description = "For the mirror to catch up and transactions to end. Default: 30.")
     private int waitSeconds = 30;
 
     @Option(names = "--threads", paramLabel = "<n>", description = "Partitions that are read at once. Default: 4.")
     private int threads = 4;
 
-    @Option(names = "--work-dir", paramLabel = "<folder>", description = "For the hashes of large partitions. Default: Java's temporary folder.")
+    @Option(
+            names = "--work-dir",
+            paramLabel = "<folder>",
+            description = "For the hashes of large partitions. Default: Java's temporary folder.")
     private @Nullable Path workDir;
 
     /** What a command does with the clusters; returns its exit status. */
@@ -71,15 +112,31 @@ final class TwoClusters {
 
     Scope scope(Scope.Depth depth) {
         for (Kind kind : allowed) {
-            check(kind.weight() == Kind.Weight.ALLOWABLE, "--allow takes duplicates, source-duplicates, appended and superseded, not " + kind);
+            check(
+                    kind.weight() == Kind.Weight.ALLOWABLE,
+                    "--allow takes duplicates, source-duplicates, appended and superseded, not " + kind);
         }
         check(waitSeconds >= 0, "--wait must be 0 or more seconds");
         check(threads >= 1, "--threads must be 1 or more");
-        check(groups.isEmpty() || !skipped.contains(Scope.Part.GROUPS), "--group and --skip groups contradict each other");
-        check(workDir == null || (Files.isDirectory(workDir) && Files.isWritable(workDir)), "--work-dir " + workDir + " is no folder that may be written");
+        check(
+                groups.isEmpty() || !skipped.contains(Scope.Part.GROUPS),
+                "--group and --skip groups contradict each other");
+        check(
+                workDir == null || (Files.isDirectory(workDir) && Files.isWritable(workDir)),
+                "--work-dir " + workDir + " is no folder that may be written");
         Path folder = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
-        return new Scope(joined(topics), joined(groups), prefix, skipped, ignoredSettings, allowed, isolation,
-                Duration.ofSeconds(waitSeconds), depth, threads, folder);
+        return new Scope(
+                joined(topics),
+                joined(groups),
+                prefix,
+                skipped,
+                ignoredSettings,
+                allowed,
+                isolation,
+                Duration.ofSeconds(waitSeconds),
+                depth,
+                threads,
+                folder);
     }
 
     /** Connects and works; with old brokers {@code command} begins anew instead, on a client library that knows them. */
@@ -88,8 +145,10 @@ final class TwoClusters {
                 Side target = side("the target", targetServer, targetConfig)) {
             if (OldBrokers.isOldClient() || !(source.isOld() || target.isOld())) {
                 // Not by the cluster's id, which an import keeps.
-                check(!prefix.isEmpty() || Collections.disjoint(brokers(source), brokers(target)),
-                        "%s and %s lead to the same brokers; check both addresses and advertised.listeners".formatted(sourceServer, targetServer));
+                check(
+                        !prefix.isEmpty() || Collections.disjoint(brokers(source), brokers(target)),
+                        "%s and %s lead to the same brokers; check both addresses and advertised.listeners"
+                                .formatted(sourceServer, targetServer));
                 return work.with(source, target);
             }
         }
@@ -98,7 +157,9 @@ final class TwoClusters {
     }
 
     private static List<String> brokers(Side side) {
-        return side.await("connect", side.admin().describeCluster().nodes()).stream().map(node -> node.host() + ":" + node.port()).toList();
+        return side.await("connect", side.admin().describeCluster().nodes()).stream()
+                .map(node -> node.host() + ":" + node.port())
+                .toList();
     }
 
     private static Side side(String name, String server, @Nullable Path config) {

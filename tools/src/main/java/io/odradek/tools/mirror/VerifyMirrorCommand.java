@@ -9,14 +9,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-verify-mirror.sh}. */
-@Command(name = "kafka-verify-mirror.sh", sortOptions = false,
-        description = "Compares a cluster with its mirror or import: every record, topic settings, group positions, ACLs.",
+@Command(
+        name = "kafka-verify-mirror.sh",
+        sortOptions = false,
+        description =
+                "Compares a cluster with its mirror or import: every record, topic settings, group positions, ACLs.",
         footer = "Exit status: 0 no difference, 2 differences, 1 not everything could be compared.")
 public final class VerifyMirrorCommand extends Tool {
     @Mixin
     private TwoClusters clusters = new TwoClusters();
 
-    @Option(names = "--same-offsets", description = "Records and groups must be at the same offsets, as after an import.")
+    @Option(
+            names = "--same-offsets",
+            description = "Records and groups must be at the same offsets, as after an import.")
     private boolean sameOffsets;
 
     @Option(names = "--json", description = "One JSON object, with every partition and finding, in place of the table.")

@@ -11,12 +11,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MirrorSettingsTest {
-    private static final String IDENTITY = "replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy";
+    private static final String IDENTITY =
+            "replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy";
 
     @Test
     void aCircleOfEqualNamesIsRefused() {
-        assertTrue(settings(IDENTITY, "B->A.enabled=true", "B->A.topics=.*").fault().orElseThrow().contains("for ever"));
-        assertEquals(Optional.empty(), settings(IDENTITY, "B->A.enabled=true", "A->B.topics=a", "B->A.topics=b").fault());
+        assertTrue(settings(IDENTITY, "B->A.enabled=true", "B->A.topics=.*")
+                .fault()
+                .orElseThrow()
+                .contains("for ever"));
+        assertEquals(
+                Optional.empty(),
+                settings(IDENTITY, "B->A.enabled=true", "A->B.topics=a", "B->A.topics=b")
+                        .fault());
         assertEquals(Optional.empty(), settings("B->A.enabled=true").fault());
     }
 
@@ -25,7 +32,8 @@ class MirrorSettingsTest {
         assertTrue(settings("clusters=A,B,C").fault().orElseThrow().startsWith("C.bootstrap.servers"));
         assertTrue(settings("A->B.enabled=no").warnings().getFirst().contains("A->B.enabled = true"));
         assertTrue(settings().warnings().getFirst().contains("A.consumer.isolation.level"));
-        assertEquals(List.of(), settings("A.consumer.isolation.level=read_committed").warnings());
+        assertEquals(
+                List.of(), settings("A.consumer.isolation.level=read_committed").warnings());
     }
 
     @Test
@@ -37,12 +45,19 @@ class MirrorSettingsTest {
 
     @Test
     void mirrorMakerGetsAsciiAndTheUsersOwnExclusions() throws IOException {
-        var lines = settings("A.ssl.key.password=ü", "config.properties.exclude=x").text().lines().toList();
-        assertTrue(lines.containsAll(List.of("A.ssl.key.password=\\u00FC", "config.properties.exclude=x", "A->B.enabled=True")), lines::toString);
+        var lines = settings("A.ssl.key.password=ü", "config.properties.exclude=x")
+                .text()
+                .lines()
+                .toList();
+        assertTrue(
+                lines.containsAll(
+                        List.of("A.ssl.key.password=\\u00FC", "config.properties.exclude=x", "A->B.enabled=True")),
+                lines::toString);
     }
 
     private static MirrorSettings settings(String... more) {
-        var lines = new ArrayList<>(List.of("clusters=A, B", "A.bootstrap.servers=a:1", "B.bootstrap.servers=b:1", "A->B.enabled=True "));
+        var lines = new ArrayList<>(
+                List.of("clusters=A, B", "A.bootstrap.servers=a:1", "B.bootstrap.servers=b:1", "A->B.enabled=True "));
         lines.addAll(List.of(more));
         return new MirrorSettings(PropertyArguments.parse(lines));
     }

@@ -78,6 +78,12 @@ public final class Alignment {
         return from;
     }
 
+    /** The target's index behind the copies of all records before the source's {@code index}. */
+    long behindCopies(long index) {
+        long last = pairedBefore(index);
+        return last == NONE ? 0 : partner(last) + 1;
+    }
+
     private record Place(long i, long j) {}
 
     /** A log that lost its head may begin amid equal records: the place from which most are equal is taken. */
@@ -100,7 +106,8 @@ public final class Alignment {
     }
 
     private static LongStream all(Occurrences in, long hash) {
-        return LongStream.iterate(in.first(hash), index -> index != NONE, in::follower).limit(TRIES);
+        return LongStream.iterate(in.first(hash), index -> index != NONE, in::follower)
+                .limit(TRIES);
     }
 
     private int run(Place from) {

@@ -19,6 +19,7 @@ public final class Comparison {
     private final Alignment alignment;
     private final Terms terms;
     private final long expiredBefore;
+    private final long behindCopies;
     private final Rest source;
     private final Rest target;
     private final Map<Kind, Tally> tallies = new EnumMap<>(Kind.class);
@@ -56,11 +57,12 @@ public final class Comparison {
     private record Tally(long count, long sourceOffset, long targetOffset, String detail) {}
 
     public Comparison(Alignment alignment, Terms terms, long nowMs, Longs.Pages pages) {
-        this.expiredBefore = nowMs - terms.keptMs();
         this.alignment = alignment;
         this.terms = terms;
+        this.expiredBefore = nowMs - terms.keptMs();
         this.source = new Rest(alignment.source, pages);
         this.target = new Rest(alignment.target, pages);
+        this.behindCopies = alignment.behindCopies(source.marks.size());
         long i = -1;
         long j = -1;
         while (i < source.marks.size()) {
@@ -91,9 +93,19 @@ public final class Comparison {
     /** One for each kind, with its first record. */
     public List<Finding> findings(String subject) {
         var findings = new ArrayList<Finding>();
-        tallies.forEach((kind, tally) -> findings.add(new Finding(kind, subject, tally.count, tally.sourceOffset, tally.targetOffset,
-                "%s %s; the first at source offset %d, target offset %d%s".formatted(
-                        Finding.number(tally.count, "record"), kind.ofRecords(), tally.sourceOffset, tally.targetOffset, tally.detail))));
+        tallies.forEach((kind, tally) -> findings.add(new Finding(
+                kind,
+                subject,
+                tally.count,
+                tally.sourceOffset,
+                tally.targetOffset,
+                "%s %s; the first at source offset %d, target offset %d%s"
+                        .formatted(
+                                Finding.number(tally.count, "record"),
+                                kind.ofRecords(),
+                                tally.sourceOffset,
+                                tally.targetOffset,
+                                tally.detail))));
         return findings;
     }
 
@@ -108,7 +120,9 @@ public final class Comparison {
 
     private void account() {
         // A mirror that repeats records and has not come to their end leaves an old one as the last word.
-        boolean amidRepeats = isLast() && target.at > 0 && target.hasMore()
+        boolean amidRepeats = isLast()
+                && target.at > 0
+                && target.hasMore()
                 && alignment.inSource.first(alignment.inTarget.at(target.to - 1)) != NONE
                 && alignment.inTarget.at(target.to - 1) != alignment.inTarget.at(target.at - 1);
         while (source.hasMore() || target.hasMore()) {
@@ -121,7 +135,8 @@ public final class Comparison {
                 source.at++;
                 target.at++;
             } else if (source.hasMore()) {
-                count(isLast() ? Kind.BEHIND : terms.compacted() && isSuperseded(source, target) ? Kind.SUPERSEDED : Kind.MISSING);
+                boolean superseded = terms.compacted() && source.keys.follower(source.at) != NONE;
+                count(isLast() ? Kind.BEHIND : superseded ? Kind.SUPERSEDED : Kind.MISSING);
                 source.at++;
             } else {
                 count(isLast() ? Kind.APPENDED : Kind.EXTRA);
@@ -178,16 +193,24 @@ public final class Comparison {
     /** Whether the key ends with the same value without this record. */
     private boolean isSuperseded(Rest side, Rest other) {
         long key = side.get(Field.KEY);
-        // The source may have compacted by a record that is not copied yet.
+        // The source may have compacted by a record that is not copied yet, the target by one that a switched producer
+        // wrote.
+        long later = other.equals(source) ? source.at : behindCopies;
         return side.keys.follower(side.at) != NONE
-                || (side.equals(target) && source.keys.next(key, source.at) != NONE)
+                || other.keys.next(key, later) != NONE
                 || (side.get(Field.VALUE) == Marks.NULL && other.keys.first(key) == NONE);
     }
 
     private void count(Kind kind) {
-        tallies.compute(kind, (_, was) -> was == null
-                ? new Tally(1, source.marks.offset(source.at), target.marks.offset(target.at), kind == Kind.CHANGED ? changes() : "")
-                : new Tally(was.count + 1, was.sourceOffset, was.targetOffset, was.detail));
+        tallies.compute(
+                kind,
+                (_, was) -> was == null
+                        ? new Tally(
+                                1,
+                                source.marks.offset(source.at),
+                                target.marks.offset(target.at),
+                                kind == Kind.CHANGED ? changes() : "")
+                        : new Tally(was.count + 1, was.sourceOffset, was.targetOffset, was.detail));
     }
 
     private String changes() {

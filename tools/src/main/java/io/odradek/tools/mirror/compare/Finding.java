@@ -8,7 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sourceOffset of the first record concerned, or of the place where it would be
  */
-public record Finding(Kind kind, String subject, long count, @Nullable Long sourceOffset, @Nullable Long targetOffset, String text) {
+public record Finding(
+        Kind kind,
+        String subject,
+        long count,
+        @Nullable Long sourceOffset,
+        @Nullable Long targetOffset,
+        String text) {
     public Finding(Kind kind, String subject, String text) {
         this(kind, subject, 1, null, null, text);
     }

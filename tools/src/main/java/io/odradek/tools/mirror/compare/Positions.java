@@ -27,7 +27,9 @@ public final class Positions {
     /** Where on the target a consumer goes on that stands at {@code offset} of the source; empty if its next record is not there. */
     public OptionalLong translate(long offset) {
         long next = source.indexAt(offset);
-        boolean lacking = next < comparison.sourceCount() && alignment.partner(next) == NONE && alignment.inTarget.first(alignment.inSource.at(next)) == NONE;
+        boolean lacking = next < comparison.sourceCount()
+                && alignment.partner(next) == NONE
+                && alignment.inTarget.first(alignment.inSource.at(next)) == NONE;
         if (lacking && (!comparison.terms().compacted() || next < comparison.countOf(Kind.EXPIRED))) {
             return OptionalLong.empty();
         }
@@ -37,7 +39,7 @@ public final class Positions {
         }
         // With no record in common, nothing tells old records from new ones. In doubt they are read again.
         boolean allOlder = alignment.pairs() == 0 && !targetIsWritten;
-        return OptionalLong.of(target.offset(allOlder ? comparison.countOf(Kind.OLDER) : behindRead(next)));
+        return OptionalLong.of(target.offset(allOlder ? comparison.countOf(Kind.OLDER) : alignment.behindCopies(next)));
     }
 
     /** What is wrong with a group's position on the target. */
@@ -57,19 +59,16 @@ public final class Positions {
         long is = target.indexAt(onTarget);
         long should = target.indexAt(right.getAsLong());
         // What only the source has compacted away, a group may read or not.
-        boolean amidCompacted = comparison.terms().compacted() && comparison.countOf(Kind.OLDER) == 0
-                && is < should && is >= behindRead(source.indexAt(onSource));
+        boolean amidCompacted = comparison.terms().compacted()
+                && comparison.countOf(Kind.OLDER) == 0
+                && is < should
+                && is >= alignment.behindCopies(source.indexAt(onSource));
         if (is == should || amidCompacted) {
             return Optional.empty();
         }
         String records = Finding.number(Math.abs(is - should), "record");
-        return Optional.of(both + (is > should ? ": it would skip " + records : ": it would read " + records + " again") + advice);
-    }
-
-    /** The target's index behind the copies of all records before the source's {@code index}. */
-    private long behindRead(long index) {
-        long read = alignment.pairedBefore(index);
-        return read == NONE ? 0 : alignment.partner(read) + 1;
+        return Optional.of(
+                both + (is > should ? ": it would skip " + records : ": it would read " + records + " again") + advice);
     }
 
     private static boolean isInside(Marks log, long offset) {

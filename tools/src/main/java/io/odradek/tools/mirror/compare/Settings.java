@@ -17,8 +17,14 @@ import java.util.stream.Stream;
  */
 public record Settings(Map<String, String> values, Set<String> own) {
     /** These decide what is kept, so they count also where they come from the brokers. */
-    private static final Set<String> VITAL = Set.of("cleanup.policy", "retention.ms", "retention.bytes", "delete.retention.ms",
-            "min.compaction.lag.ms", "message.timestamp.type", "min.insync.replicas");
+    private static final Set<String> VITAL = Set.of(
+            "cleanup.policy",
+            "retention.ms",
+            "retention.bytes",
+            "delete.retention.ms",
+            "min.compaction.lag.ms",
+            "message.timestamp.type",
+            "min.insync.replicas");
 
     private static final String LARGEST = "max.message.bytes";
 
@@ -27,10 +33,16 @@ public record Settings(Map<String, String> values, Set<String> own) {
         var lacking = new TreeMap<String, String>();
         values.forEach((key, value) -> {
             String other = target.values.get(key);
-            boolean matters = own.contains(key) || target.own.contains(key) || VITAL.contains(key)
+            boolean matters = own.contains(key)
+                    || target.own.contains(key)
+                    || VITAL.contains(key)
                     || (key.equals(LARGEST) && target.number(key) < number(key));
             // Throttles name brokers of their own cluster.
-            if (matters && other != null && !items(value).equals(items(other)) && !ignored.contains(key) && !key.endsWith(".throttled.replicas")) {
+            if (matters
+                    && other != null
+                    && !items(value).equals(items(other))
+                    && !ignored.contains(key)
+                    && !key.endsWith(".throttled.replicas")) {
                 lacking.put(key, value);
             }
         });

@@ -12,6 +12,10 @@ public record Terms(long due, boolean compacted, long keptMs, boolean sameOffset
     public static Terms of(Settings source, long due, boolean sameOffsets) {
         String policy = source.values().getOrDefault("cleanup.policy", "");
         long ms = source.number("retention.bytes") >= 0 ? 0 : source.number("retention.ms");
-        return new Terms(due, policy.contains("compact"), policy.contains("delete") && ms >= 0 ? ms : Long.MAX_VALUE, sameOffsets);
+        return new Terms(
+                due,
+                policy.contains("compact"),
+                policy.contains("delete") && ms >= 0 ? ms : Long.MAX_VALUE,
+                sameOffsets);
     }
 }

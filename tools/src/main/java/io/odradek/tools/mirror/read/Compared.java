@@ -14,14 +14,26 @@ import java.util.OptionalLong;
  * @param translated for each group, the right offset on the target, if there is one
  * @param lastCopied the source's offset of the last equal record
  */
-public record Compared(PartitionPair pair, Read source, Read target, long equal, Map<String, Long> translated, OptionalLong lastCopied, List<Finding> findings) {
+public record Compared(
+        PartitionPair pair,
+        Read source,
+        Read target,
+        long equal,
+        Map<String, Long> translated,
+        OptionalLong lastCopied,
+        List<Finding> findings) {
     /** The offsets that were read of one side, the number of records in them, and checksums. */
     public record Read(long start, long end, long records, long keys, long values, long headers) {
         static final Read NOTHING = new Read(0, 0, 0, 0, 0, 0);
 
         static Read of(Marks marks, long count) {
-            return new Read(marks.start(), marks.offset(count), count, marks.checksum(Marks.Field.KEY, count),
-                    marks.checksum(Marks.Field.VALUE, count), marks.checksum(Marks.Field.HEADERS, count));
+            return new Read(
+                    marks.start(),
+                    marks.offset(count),
+                    count,
+                    marks.checksum(Marks.Field.KEY, count),
+                    marks.checksum(Marks.Field.VALUE, count),
+                    marks.checksum(Marks.Field.HEADERS, count));
         }
     }
 

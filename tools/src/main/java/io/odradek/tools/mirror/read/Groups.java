@@ -22,18 +22,24 @@ public record Groups(Side side) {
     @SuppressWarnings({"deprecation", "removal"}) // The old client has no other way.
     public List<String> names() {
         if (OldBrokers.isOldClient()) {
-            return side.await(LIST, side.admin().listConsumerGroups().all()).stream().map(group -> group.groupId()).toList();
+            return side.await(LIST, side.admin().listConsumerGroups().all()).stream()
+                    .map(group -> group.groupId())
+                    .toList();
         }
-        return listed(group -> !group.protocol().equals("share") && !group.protocol().equals("connect"));
+        return listed(
+                group -> !group.protocol().equals("share") && !group.protocol().equals("connect"));
     }
 
     public List<String> shareGroups() {
-        return OldBrokers.isOldClient() ? List.of() : listed(group -> group.protocol().equals("share"));
+        return OldBrokers.isOldClient()
+                ? List.of()
+                : listed(group -> group.protocol().equals("share"));
     }
 
     /** Groups of Connect and MirrorMaker with workers in them; empty where the brokers do not tell. */
     public Optional<List<String>> workers() {
-        return OldBrokers.isOldClient() || !listed(group -> group.groupState().isEmpty()).isEmpty()
+        return OldBrokers.isOldClient()
+                        || !listed(group -> group.groupState().isEmpty()).isEmpty()
                 ? Optional.empty()
                 : Optional.of(listed(group -> group.protocol().equals("connect") && isAlive(group)));
     }
@@ -47,11 +53,12 @@ public record Groups(Side side) {
             toAsk.retainAll(listed(group -> group.groupState().isEmpty()));
         }
         toAsk.retainAll(groups);
-        side.await("describe groups", side.admin().describeConsumerGroups(toAsk).all()).forEach((name, group) -> {
-            if (!group.members().isEmpty()) {
-                running.add(name);
-            }
-        });
+        side.await("describe groups", side.admin().describeConsumerGroups(toAsk).all())
+                .forEach((name, group) -> {
+                    if (!group.members().isEmpty()) {
+                        running.add(name);
+                    }
+                });
         running.retainAll(groups);
         return running;
     }
@@ -60,10 +67,14 @@ public record Groups(Side side) {
     public Map<TopicPartition, Map<String, OffsetAndMetadata>> positions(Collection<String> groups) {
         var positions = new HashMap<TopicPartition, Map<String, OffsetAndMetadata>>();
         for (String group : groups) {
-            side.await("read the offsets of group " + group, side.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+            side.await(
+                            "read the offsets of group " + group,
+                            side.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
                     .forEach((partition, position) -> {
                         if (position != null) {
-                            positions.computeIfAbsent(partition, _ -> new TreeMap<>()).put(group, position);
+                            positions
+                                    .computeIfAbsent(partition, _ -> new TreeMap<>())
+                                    .put(group, position);
                         }
                     });
         }
@@ -71,10 +82,16 @@ public record Groups(Side side) {
     }
 
     private List<String> listed(Predicate<GroupListing> which) {
-        return side.await(LIST, side.admin().listGroups().all()).stream().filter(which).map(GroupListing::groupId).sorted().toList();
+        return side.await(LIST, side.admin().listGroups().all()).stream()
+                .filter(which)
+                .map(GroupListing::groupId)
+                .sorted()
+                .toList();
     }
 
     private static boolean isAlive(GroupListing group) {
-        return group.groupState().filter(state -> state != GroupState.EMPTY && state != GroupState.DEAD).isPresent();
+        return group.groupState()
+                .filter(state -> state != GroupState.EMPTY && state != GroupState.DEAD)
+                .isPresent();
     }
 }

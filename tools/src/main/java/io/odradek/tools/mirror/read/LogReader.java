@@ -45,7 +45,8 @@ final class LogReader implements AutoCloseable {
         settings.putIfAbsent("retry.backoff.ms", "10");
         settings.putIfAbsent("receive.buffer.bytes", "-1");
         this.consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        this.patience = Duration.ofMillis(Long.parseLong(settings.getProperty("default.api.timeout.ms", "60000").strip()));
+        this.patience = Duration.ofMillis(Long.parseLong(
+                settings.getProperty("default.api.timeout.ms", "60000").strip()));
     }
 
     /** Turns to a partition; returns the offset at which its log begins. */
@@ -54,7 +55,8 @@ final class LogReader implements AutoCloseable {
         timeless = false;
         try {
             consumer.assign(List.of(partition));
-            return Objects.requireNonNull(consumer.beginningOffsets(List.of(partition)).get(partition));
+            return Objects.requireNonNull(
+                    consumer.beginningOffsets(List.of(partition)).get(partition));
         } catch (KafkaException e) {
             throw side.failure("read " + partition, e);
         }
@@ -64,7 +66,8 @@ final class LogReader implements AutoCloseable {
     void readOn(TopicPartition partition, Marks marks) {
         try {
             consumer.seek(partition, marks.end());
-            long end = Objects.requireNonNull(consumer.endOffsets(List.of(partition)).get(partition));
+            long end = Objects.requireNonNull(
+                    consumer.endOffsets(List.of(partition)).get(partition));
             long progressNanos = System.nanoTime();
             while (marks.end() < end) {
                 long before = marks.end();

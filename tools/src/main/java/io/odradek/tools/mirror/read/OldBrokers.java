@@ -22,8 +22,13 @@ public final class OldBrokers {
     }
 
     /** Runs the command with the old library first on its class path; its {@code main} ends the process. */
-    public static void rerun(Class<?> command, List<String> arguments) throws IOException, ReflectiveOperationException, URISyntaxException {
-        Path folder = Path.of(command.getProtectionDomain().getCodeSource().getLocation().toURI()).resolveSibling(FOLDER);
+    public static void rerun(Class<?> command, List<String> arguments)
+            throws IOException, ReflectiveOperationException, URISyntaxException {
+        Path folder = Path.of(command.getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI())
+                .resolveSibling(FOLDER);
         var path = new ArrayList<URL>();
         if (Files.isDirectory(folder)) {
             try (var jars = Files.newDirectoryStream(folder, "kafka-clients-3.*.jar")) {
@@ -33,7 +38,9 @@ public final class OldBrokers {
             }
         }
         if (path.isEmpty()) {
-            throw new Failure("Brokers before Kafka 2.4 need kafka-clients 3.9, which is not in %s; unpack the distribution anew".formatted(folder));
+            throw new Failure(
+                    "Brokers before Kafka 2.4 need kafka-clients 3.9, which is not in %s; unpack the distribution anew"
+                            .formatted(folder));
         }
         for (String part : System.getProperty("java.class.path").split(File.pathSeparator)) {
             if (!new File(part).getName().startsWith("kafka-clients-")) {
@@ -42,7 +49,9 @@ public final class OldBrokers {
         }
         try (var loader = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             Thread.currentThread().setContextClassLoader(loader);
-            loader.loadClass(command.getName()).getMethod("main", String[].class).invoke(null, (Object) arguments.toArray(String[]::new));
+            loader.loadClass(command.getName())
+                    .getMethod("main", String[].class)
+                    .invoke(null, (Object) arguments.toArray(String[]::new));
         }
     }
 }

@@ -20,9 +20,15 @@ public record Outcome(Instant moment, List<Topic> topics, List<AclBinding> lacki
      * @param lackingSettings what would have to be set on the target
      * @param own what concerns no single partition
      */
-    public record Topic(String name, String targetName, Map<String, String> lackingSettings, List<Finding> own, List<Compared> partitions) {
+    public record Topic(
+            String name,
+            String targetName,
+            Map<String, String> lackingSettings,
+            List<Finding> own,
+            List<Compared> partitions) {
         public List<Finding> findings() {
-            return Stream.concat(own.stream(), partitions.stream().flatMap(p -> p.findings().stream())).toList();
+            return Stream.concat(own.stream(), partitions.stream().flatMap(p -> p.findings().stream()))
+                    .toList();
         }
     }
 
@@ -33,6 +39,7 @@ public record Outcome(Instant moment, List<Topic> topics, List<AclBinding> lacki
     /** The gravest first. */
     public List<Finding> findings() {
         return Stream.concat(general.stream(), topics.stream().flatMap(topic -> topic.findings().stream()))
-                .sorted(Comparator.comparing(Finding::kind)).toList();
+                .sorted(Comparator.comparing(Finding::kind))
+                .toList();
     }
 }

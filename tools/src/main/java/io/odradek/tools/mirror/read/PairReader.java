@@ -35,7 +35,9 @@ final class PairReader implements AutoCloseable {
     }
 
     Compared compare(PartitionPair pair) throws InterruptedException {
-        long margin = scope.depth() == Scope.Depth.ENDS ? FIRST_MARGIN : Math.max(pair.source().end(), pair.target().end());
+        long margin = scope.depth() == Scope.Depth.ENDS
+                ? FIRST_MARGIN
+                : Math.max(pair.source().end(), pair.target().end());
         int failures = 0;
         while (true) {
             try {
@@ -58,7 +60,9 @@ final class PairReader implements AutoCloseable {
         long sourceStart = sourceLog.open(pair.source().partition());
         long targetStart = targetLog.open(pair.target().partition());
         long end = pair.source().end();
-        long slowest = pair.source().positions().values().stream().mapToLong(OffsetAndMetadata::offset).reduce(end, Math::min);
+        long slowest = pair.source().positions().values().stream()
+                .mapToLong(OffsetAndMetadata::offset)
+                .reduce(end, Math::min);
         long sourceFrom = Math.max(sourceStart, slowest - margin);
         long targetFrom = Math.max(targetStart, pair.target().end() - (end - sourceFrom) - margin);
         boolean whole = sourceFrom == sourceStart && targetFrom == targetStart;
@@ -66,16 +70,21 @@ final class PairReader implements AutoCloseable {
             var source = new Marks(sourceFrom, kept);
             var target = new Marks(targetFrom, kept);
             for (int round = 0; ; round++) {
-                // Compaction may remove a record for one that came while the log was read: look twice, however late it is.
+                // Compaction may remove a record for one that came while the log was read: look twice, however late it
+                // is.
                 boolean last = round > 0 && Instant.now().isAfter(deadline);
                 targetLog.readOn(pair.target().partition(), target);
                 sourceLog.readOn(pair.source().partition(), source);
                 try (var tables = new Scratch(scope.workDir())) {
-                    var comparison = new Comparison(align(source, target, tables), pair.terms(), System.currentTimeMillis(), tables);
+                    var comparison = new Comparison(
+                            align(source, target, tables), pair.terms(), System.currentTimeMillis(), tables);
                     if (!whole && !comparison.alignment().isAnchored()) {
                         return Optional.empty();
                     }
-                    if (last || (source.end() >= end && target.end() >= pair.target().end() && !lags(comparison))) {
+                    if (last
+                            || (source.end() >= end
+                                    && target.end() >= pair.target().end()
+                                    && !lags(comparison))) {
                         return Optional.of(new Verdict(pair, source, target, comparison).compared(scope));
                     }
                 }
@@ -87,14 +96,17 @@ final class PairReader implements AutoCloseable {
     }
 
     private boolean lags(Comparison comparison) {
-        return !scope.allowed().contains(Kind.BEHIND) && comparison.countOf(Kind.BEHIND) + comparison.countOf(Kind.REORDERED) > 0;
+        return !scope.allowed().contains(Kind.BEHIND)
+                && comparison.countOf(Kind.BEHIND) + comparison.countOf(Kind.REORDERED) > 0;
     }
 
     /** Timestamps count, unless a mirror cannot have kept them. */
     private Alignment align(Marks source, Marks target, Scratch tables) {
         var timed = new Alignment(source, target, true, tables);
         boolean restamped = targetLog.sawStamped() || targetLog.sawTimeless() || sourceLog.sawTimeless();
-        if (!restamped || scope.depth() == Scope.Depth.OFFSETS || timed.pairs() == Math.min(source.size(), target.size())) {
+        if (!restamped
+                || scope.depth() == Scope.Depth.OFFSETS
+                || timed.pairs() == Math.min(source.size(), target.size())) {
             return timed;
         }
         var untimed = new Alignment(source, target, false, tables);

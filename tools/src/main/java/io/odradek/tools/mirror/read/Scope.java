@@ -16,8 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param prefix what the target has before the name of each topic
  * @param patience how long the mirror may take to copy, and transactions to end
  */
-public record Scope(@Nullable String topics, @Nullable String groups, String prefix, Set<Part> skipped, Set<String> ignoredSettings,
-        Set<Kind> allowed, IsolationLevel isolation, Duration patience, Depth depth, int threads, Path workDir) {
+public record Scope(
+        @Nullable String topics,
+        @Nullable String groups,
+        String prefix,
+        Set<Part> skipped,
+        Set<String> ignoredSettings,
+        Set<Kind> allowed,
+        IsolationLevel isolation,
+        Duration patience,
+        Depth depth,
+        int threads,
+        Path workDir) {
 
     public enum Part {
         GROUPS,

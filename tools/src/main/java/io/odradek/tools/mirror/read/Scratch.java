@@ -47,8 +47,11 @@ final class Scratch implements Longs.Pages, AutoCloseable {
     private MemorySegment region() {
         try {
             if (file == null) {
-                file = FileChannel.open(Files.createTempFile(folder, "mirror-", ".hashes"),
-                        StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+                file = FileChannel.open(
+                        Files.createTempFile(folder, "mirror-", ".hashes"),
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE,
+                        StandardOpenOption.DELETE_ON_CLOSE);
             }
             long from = file.position();
             long bytes = (long) REGION_PAGES * PAGE_BYTES;
@@ -59,7 +62,10 @@ final class Scratch implements Longs.Pages, AutoCloseable {
             }
             return file.map(FileChannel.MapMode.READ_WRITE, from, bytes, arena);
         } catch (IOException e) {
-            throw new Failure("Hashes of records cannot be kept in %s (%s); name a folder with room by --work-dir".formatted(folder, e.getMessage()), e);
+            throw new Failure(
+                    "Hashes of records cannot be kept in %s (%s); name a folder with room by --work-dir"
+                            .formatted(folder, e.getMessage()),
+                    e);
         }
     }
 

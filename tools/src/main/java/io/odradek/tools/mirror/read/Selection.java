@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The topics and groups that a user means. */
 final class Selection {
-    private static final Pattern OF_MIRROR_MAKER = Pattern.compile("mm2-.*\\.internal|.*\\.checkpoints\\.internal|(.*\\.)?heartbeats");
+    private static final Pattern OF_MIRROR_MAKER =
+            Pattern.compile("mm2-.*\\.internal|.*\\.checkpoints\\.internal|(.*\\.)?heartbeats");
 
     private Selection() {}
 
@@ -22,9 +23,12 @@ final class Selection {
         }
         var chosen = new TreeSet<String>();
         for (String expression : parts(expressions)) {
-            List<String> meant = names.contains(expression) ? List.of(expression) : new TopicPattern(expression, false).filter(names);
+            List<String> meant = names.contains(expression)
+                    ? List.of(expression)
+                    : new TopicPattern(expression, false).filter(names);
             if (meant.isEmpty()) {
-                throw new Failure("--%s '%s' matches no %s of the source that this user may see".formatted(option, expression, option));
+                throw new Failure("--%s '%s' matches no %s of the source that this user may see"
+                        .formatted(option, expression, option));
             }
             chosen.addAll(meant);
         }
@@ -33,7 +37,8 @@ final class Selection {
 
     /** Whether MirrorMaker keeps its own state in the topic, and the user did not ask for it by name. */
     static boolean isOfMirrorMaker(String topic, @Nullable String expressions) {
-        return OF_MIRROR_MAKER.matcher(topic).matches() && (expressions == null || !parts(expressions).contains(topic));
+        return OF_MIRROR_MAKER.matcher(topic).matches()
+                && (expressions == null || !parts(expressions).contains(topic));
     }
 
     private static List<String> parts(String expressions) {

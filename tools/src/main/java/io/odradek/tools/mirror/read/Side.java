@@ -67,7 +67,10 @@ public final class Side implements AutoCloseable {
 
     /** Whether its brokers are from before Kafka 2.4, told by a harmless question that came with that release. */
     public boolean isOld() {
-        return isRefused("connect", admin.listPartitionReassignments(Set.of()).reassignments(), UnsupportedVersionException.class);
+        return isRefused(
+                "connect",
+                admin.listPartitionReassignments(Set.of()).reassignments(),
+                UnsupportedVersionException.class);
     }
 
     /** Without those in which the brokers keep their own state. */
@@ -80,15 +83,25 @@ public final class Side implements AutoCloseable {
     }
 
     public Map<String, Settings> settings(Collection<String> topics) {
-        var resources = topics.stream().map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic)).toList();
+        var resources = topics.stream()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList();
         var settings = new HashMap<String, Settings>();
-        await("read the topics' settings", admin.describeConfigs(resources).all()).forEach((topic, config) -> {
-            var known = config.entries().stream().filter(entry -> entry.value() != null).toList();
-            settings.put(topic.name(), new Settings(
-                    known.stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
-                    known.stream().filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
-                            .map(ConfigEntry::name).collect(Collectors.toSet())));
-        });
+        await("read the topics' settings", admin.describeConfigs(resources).all())
+                .forEach((topic, config) -> {
+                    var known = config.entries().stream()
+                            .filter(entry -> entry.value() != null)
+                            .toList();
+                    settings.put(
+                            topic.name(),
+                            new Settings(
+                                    known.stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
+                                    known.stream()
+                                            .filter(entry ->
+                                                    entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                                            .map(ConfigEntry::name)
+                                            .collect(Collectors.toSet())));
+                });
         return settings;
     }
 
@@ -96,7 +109,8 @@ public final class Side implements AutoCloseable {
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         var latest = partitions.stream().collect(Collectors.toMap(p -> p, _ -> OffsetSpec.latest()));
         var ends = new HashMap<TopicPartition, Long>();
-        await("find the ends of the partitions", admin.listOffsets(latest).all()).forEach((p, end) -> ends.put(p, end.offset()));
+        await("find the ends of the partitions", admin.listOffsets(latest).all())
+                .forEach((p, end) -> ends.put(p, end.offset()));
         return ends;
     }
 
@@ -104,7 +118,9 @@ public final class Side implements AutoCloseable {
     public Optional<Set<AclBinding>> acls() {
         String what = "list ACLs (--skip acls does without)";
         var acls = admin.describeAcls(AclBindingFilter.ANY).values();
-        return isRefused(what, acls, SecurityDisabledException.class) ? Optional.empty() : Optional.of(Set.copyOf(await(what, acls)));
+        return isRefused(what, acls, SecurityDisabledException.class)
+                ? Optional.empty()
+                : Optional.of(Set.copyOf(await(what, acls)));
     }
 
     /**

@@ -46,14 +46,18 @@ public final class Survey {
     }
 
     /** What one side says of the chosen topics and groups. */
-    private record Stock(Map<String, TopicDescription> topics, Map<String, Settings> settings,
-            Map<TopicPartition, Map<String, OffsetAndMetadata>> positions, Map<TopicPartition, Long> ends) {
+    private record Stock(
+            Map<String, TopicDescription> topics,
+            Map<String, Settings> settings,
+            Map<TopicPartition, Map<String, OffsetAndMetadata>> positions,
+            Map<TopicPartition, Long> ends) {
 
         /** Positions are asked before ends, so that none lies behind them. */
         static Stock of(Side side, List<String> names, List<String> groups) {
             var topics = side.describe(names);
             var partitions = topics.values().stream()
-                    .flatMap(t -> t.partitions().stream().map(p -> new TopicPartition(t.name(), p.partition()))).toList();
+                    .flatMap(t -> t.partitions().stream().map(p -> new TopicPartition(t.name(), p.partition())))
+                    .toList();
             return new Stock(topics, side.settings(names), new Groups(side).positions(groups), side.ends(partitions));
         }
 
@@ -64,7 +68,8 @@ public final class Survey {
 
         PartitionPair.Half half(String topic, int number) {
             var partition = new TopicPartition(topic, number);
-            return new PartitionPair.Half(partition, requireNonNull(ends.get(partition)), positions.getOrDefault(partition, Map.of()));
+            return new PartitionPair.Half(
+                    partition, requireNonNull(ends.get(partition)), positions.getOrDefault(partition, Map.of()));
         }
     }
 
@@ -81,14 +86,19 @@ public final class Survey {
         for (String name : names) {
             for (int p = 0; p < Math.min(from.partitions(name), to.partitions(copy(name))); p++) {
                 var half = from.half(name, p);
-                var terms = Terms.of(requireNonNull(from.settings.get(name)), half.end(), scope.depth() == Scope.Depth.OFFSETS);
+                var terms = Terms.of(
+                        requireNonNull(from.settings.get(name)), half.end(), scope.depth() == Scope.Depth.OFFSETS);
                 pairs.add(new PartitionPair(half, to.half(copy(name), p), terms));
             }
         }
         var compared = compare(pairs).stream()
-                .sorted(Comparator.comparingInt(c -> c.pair().source().partition().partition()))
-                .collect(Collectors.groupingBy(c -> c.pair().source().partition().topic()));
-        var topics = names.stream().map(name -> topic(name, from, to, compared.getOrDefault(name, List.of()))).toList();
+                .sorted(Comparator.comparingInt(
+                        c -> c.pair().source().partition().partition()))
+                .collect(
+                        Collectors.groupingBy(c -> c.pair().source().partition().topic()));
+        var topics = names.stream()
+                .map(name -> topic(name, from, to, compared.getOrDefault(name, List.of())))
+                .toList();
         return new Outcome(moment, topics, acls, general);
     }
 
@@ -98,7 +108,9 @@ public final class Survey {
         if (names.size() < all.size()) {
             leftOut("by --topic", List.of(Finding.number(all.size() - names.size(), "topic")));
         }
-        var own = names.stream().filter(name -> Selection.isOfMirrorMaker(name, scope.topics())).toList();
+        var own = names.stream()
+                .filter(name -> Selection.isOfMirrorMaker(name, scope.topics()))
+                .toList();
         leftOut("MirrorMaker's topics", own);
         names.removeAll(own);
         if (names.isEmpty()) {
@@ -111,7 +123,11 @@ public final class Survey {
         Set<String> wanted = names.stream().map(this::copy).collect(Collectors.toSet());
         Set<String> all = target.topics();
         if (scope.topics() == null) {
-            leftOut("topics only on the target", all.stream().filter(t -> !wanted.contains(t) && !Selection.isOfMirrorMaker(t, null)).toList());
+            leftOut(
+                    "topics only on the target",
+                    all.stream()
+                            .filter(t -> !wanted.contains(t) && !Selection.isOfMirrorMaker(t, null))
+                            .toList());
         }
         return all.stream().filter(wanted::contains).toList();
     }
@@ -133,7 +149,8 @@ public final class Survey {
         if (scope.skipped().contains(Scope.Part.GROUPS)) {
             return List.of();
         }
-        var shared = new Groups(target).names().stream().collect(Collectors.partitioningBy(Set.copyOf(chosen)::contains));
+        var shared =
+                new Groups(target).names().stream().collect(Collectors.partitioningBy(Set.copyOf(chosen)::contains));
         if (scope.groups() == null) {
             leftOut("groups only on the target", requireNonNull(shared.get(false)));
         }
@@ -150,15 +167,30 @@ public final class Survey {
         }
         Set<AclBinding> wanted = source.acls().orElse(Set.of());
         Set<AclBinding> found = target.acls().orElse(Set.of());
-        leftOut("ACLs only on the target", found.stream().filter(acl -> !wanted.contains(acl)).map(Survey::words).toList());
-        var lacking = wanted.stream().filter(acl -> !found.contains(acl)).sorted(Comparator.comparing(Survey::words)).toList();
+        leftOut(
+                "ACLs only on the target",
+                found.stream()
+                        .filter(acl -> !wanted.contains(acl))
+                        .map(Survey::words)
+                        .toList());
+        var lacking = wanted.stream()
+                .filter(acl -> !found.contains(acl))
+                .sorted(Comparator.comparing(Survey::words))
+                .toList();
         lacking.forEach(acl -> general.add(new Finding(Kind.ACL, words(acl), "not on the target")));
         return lacking;
     }
 
     private static String words(AclBinding acl) {
-        return "%s %s from %s %s %s:%s:%s".formatted(acl.entry().permissionType(), acl.entry().principal(), acl.entry().host(),
-                acl.entry().operation(), acl.pattern().resourceType(), acl.pattern().patternType(), acl.pattern().name());
+        return "%s %s from %s %s %s:%s:%s"
+                .formatted(
+                        acl.entry().permissionType(),
+                        acl.entry().principal(),
+                        acl.entry().host(),
+                        acl.entry().operation(),
+                        acl.pattern().resourceType(),
+                        acl.pattern().patternType(),
+                        acl.pattern().name());
     }
 
     private Collection<Compared> compare(Queue<PartitionPair> pairs) throws InterruptedException, ExecutionException {
@@ -188,16 +220,23 @@ public final class Survey {
         if (found == null) {
             findings.add(new Finding(Kind.TOPIC, name, "the target has no topic " + copy(name)));
         } else if (from.partitions(name) != to.partitions(copy(name))) {
-            findings.add(new Finding(Kind.TOPIC, name, "%s on the source, %d on the target"
-                    .formatted(Finding.number(from.partitions(name), "partition"), to.partitions(copy(name)))));
+            findings.add(new Finding(
+                    Kind.TOPIC,
+                    name,
+                    "%s on the source, %d on the target"
+                            .formatted(Finding.number(from.partitions(name), "partition"), to.partitions(copy(name)))));
         }
         if (found != null && !scope.skipped().contains(Scope.Part.SETTINGS)) {
             lacking.putAll(wanted.lackingIn(found, scope.ignoredSettings()));
-            lacking.forEach((key, value) -> findings.add(new Finding(Kind.SETTING, name,
-                    "%s is %s on the source, %s on the target".formatted(key, value, found.values().get(key)))));
+            lacking.forEach((key, value) -> findings.add(new Finding(
+                    Kind.SETTING,
+                    name,
+                    "%s is %s on the source, %s on the target"
+                            .formatted(key, value, found.values().get(key)))));
             List<String> unknown = wanted.withoutCounterpartIn(found);
             if (!unknown.isEmpty()) {
-                findings.add(new Finding(Kind.LEFT_OUT, name, "settings that only one side knows: " + String.join(", ", unknown)));
+                findings.add(new Finding(
+                        Kind.LEFT_OUT, name, "settings that only one side knows: " + String.join(", ", unknown)));
             }
         }
         return new Outcome.Topic(name, copy(name), lacking, findings, partitions);
@@ -209,7 +248,10 @@ public final class Survey {
 
     private void leftOut(String subject, Collection<?> things) {
         if (!things.isEmpty()) {
-            general.add(new Finding(Kind.LEFT_OUT, subject, things.stream().map(Object::toString).sorted().collect(Collectors.joining(", "))));
+            general.add(new Finding(
+                    Kind.LEFT_OUT,
+                    subject,
+                    things.stream().map(Object::toString).sorted().collect(Collectors.joining(", "))));
         }
     }
 }

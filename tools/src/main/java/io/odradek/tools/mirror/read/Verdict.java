@@ -17,23 +17,43 @@ record Verdict(PartitionPair pair, Marks source, Marks target, Comparison compar
     Compared compared(Scope scope) {
         String subject = pair.source().partition().toString();
         var findings = new ArrayList<>(comparison.findings(subject));
-        unread("source", source, pair.source()).ifPresent(text -> findings.add(new Finding(Kind.UNREAD, subject, text)));
-        unread("target", target, pair.target()).ifPresent(text -> findings.add(new Finding(Kind.UNREAD, subject, text)));
+        unread("source", source, pair.source())
+                .ifPresent(text -> findings.add(new Finding(Kind.UNREAD, subject, text)));
+        unread("target", target, pair.target())
+                .ifPresent(text -> findings.add(new Finding(Kind.UNREAD, subject, text)));
         if (!comparison.alignment().timed()) {
-            findings.add(new Finding(Kind.LEFT_OUT, subject, "timestamps: the target gives its own, or records have none"));
+            findings.add(
+                    new Finding(Kind.LEFT_OUT, subject, "timestamps: the target gives its own, or records have none"));
         }
-        if (pair.terms().sameOffsets() && (comparison.countOf(Kind.OLDER) > 0 || pair.source().end() > pair.target().end())) {
-            findings.add(new Finding(Kind.OFFSETS, subject, "the source has offsets %d to %d, the target %d to %d"
-                    .formatted(source.start(), pair.source().end(), target.start(), pair.target().end())));
+        if (pair.terms().sameOffsets()
+                && (comparison.countOf(Kind.OLDER) > 0
+                        || pair.source().end() > pair.target().end())) {
+            findings.add(new Finding(
+                    Kind.OFFSETS,
+                    subject,
+                    "the source has offsets %d to %d, the target %d to %d"
+                            .formatted(
+                                    source.start(),
+                                    pair.source().end(),
+                                    target.start(),
+                                    pair.target().end())));
         }
         var positions = new Positions(comparison, scope.allowed().contains(Kind.APPENDED));
         var translated = new TreeMap<String, Long>();
-        pair.source().positions().forEach((group, at) -> positions.translate(at.offset()).ifPresent(to -> translated.put(group, to)));
+        pair.source()
+                .positions()
+                .forEach((group, at) -> positions.translate(at.offset()).ifPresent(to -> translated.put(group, to)));
         Stream.concat(pair.source().positions().keySet().stream(), pair.target().positions().keySet().stream())
                 .distinct()
                 .forEach(group -> misplaced(group, positions).ifPresent(findings::add));
-        return new Compared(pair, Compared.Read.of(source, comparison.sourceCount()), Compared.Read.of(target, target.size()),
-                comparison.alignment().pairs(), translated, comparison.alignment().lastCopied(), findings);
+        return new Compared(
+                pair,
+                Compared.Read.of(source, comparison.sourceCount()),
+                Compared.Read.of(target, target.size()),
+                comparison.alignment().pairs(),
+                translated,
+                comparison.alignment().lastCopied(),
+                findings);
     }
 
     private Optional<Finding> misplaced(String group, Positions positions) {
@@ -47,7 +67,8 @@ record Verdict(PartitionPair pair, Marks source, Marks target, Comparison compar
         } else {
             fault = positions.fault(from, to);
         }
-        return fault.map(text -> new Finding(Kind.POSITION, pair.source().partition().toString(), 1, from, to, "group " + group + " is " + text));
+        return fault.map(text -> new Finding(
+                Kind.POSITION, pair.source().partition().toString(), 1, from, to, "group " + group + " is " + text));
     }
 
     private static @Nullable Long offset(PartitionPair.Half half, String group) {
@@ -58,7 +79,8 @@ record Verdict(PartitionPair pair, Marks source, Marks target, Comparison compar
     private static Optional<String> unread(String side, Marks read, PartitionPair.Half half) {
         return read.end() >= half.end()
                 ? Optional.empty()
-                : Optional.of("offsets %d to %d of the %s lie behind an open transaction; give a longer --wait, or see kafka-transactions.sh"
-                        .formatted(read.end(), half.end() - 1, side));
+                : Optional.of(
+                        "offsets %d to %d of the %s lie behind an open transaction; give a longer --wait, or see kafka-transactions.sh"
+                                .formatted(read.end(), half.end() - 1, side));
     }
 }

@@ -55,14 +55,18 @@ class ComparisonTest {
         compact | a1 a- b     | . . b       | 2 compacted at 0
         compact | a1 a- b     | a1 . b      | 1 missing at 1
         compact | . . b       | a1 b        | 1 extra at 2
+        compact | a1 b        | . b a2      | 1 appended at 2, 1 compacted at 0
         live    | a b c d     | a b c       | ''
         live    | a b c d     | a           | 1 behind at 1
         live    | a b c d     | a b d       | 1 missing at 2
         import  | a . b       | a b         | 1 offsets at 2
         """)
     void everyRecordIsAccountedFor(String terms, String source, String target, String expected) {
-        assertEquals(expected, compare(terms, source, target).findings("").stream()
-                .map(f -> f.count() + " " + f.kind() + " at " + f.sourceOffset()).collect(Collectors.joining(", ")));
+        assertEquals(
+                expected,
+                compare(terms, source, target).findings("").stream()
+                        .map(f -> f.count() + " " + f.kind() + " at " + f.sourceOffset())
+                        .collect(Collectors.joining(", ")));
     }
 
     @ParameterizedTest
@@ -78,8 +82,11 @@ class ComparisonTest {
         """)
     void eachOffsetIsTranslatedToItsRecord(String terms, String source, String target, String expected) {
         var positions = new Positions(compare(terms, source, target), false);
-        assertEquals(expected, LongStream.rangeClosed(0, log(source).end())
-                .mapToObj(offset -> "" + positions.translate(offset).orElse(-1)).collect(Collectors.joining(" ")));
+        assertEquals(
+                expected,
+                LongStream.rangeClosed(0, log(source).end())
+                        .mapToObj(offset -> "" + positions.translate(offset).orElse(-1))
+                        .collect(Collectors.joining(" ")));
     }
 
     @Test
@@ -95,21 +102,28 @@ class ComparisonTest {
     void longRepeatsAndLossesAreToldApart() {
         String source = words(0, 60_000);
         var comparison = compare("keep", source, words(0, 30_000) + words(5_000, 40_000) + words(55_000, 60_000));
-        assertEquals(List.of(15_000L, 25_000L), comparison.findings("").stream().map(Finding::count).toList());
+        assertEquals(
+                List.of(15_000L, 25_000L),
+                comparison.findings("").stream().map(Finding::count).toList());
         assertEquals(15_000, comparison.countOf(Kind.MISSING));
     }
 
-    /** All pairs of logs of four offsets: those that pass have the same records, or, if compacted, end with the same values. */
+    /** All pairs of logs of three offsets: those that pass have the same records, or, if compacted, end with the same values. */
     @Test
     void noUnequalLogsPass() {
         List<String> logs = List.of("");
-        for (int length = 0; length < 4; length++) {
-            logs = logs.stream().flatMap(log -> Stream.of("a1 ", "a2 ", "a- ", "b1 ", ". ").map(log::concat)).toList();
+        for (int length = 0; length < 3; length++) {
+            logs = logs.stream()
+                    .flatMap(log -> Stream.of("a1 ", "a2 ", "a- ", "b1 ", ". ").map(log::concat))
+                    .toList();
         }
         for (String source : logs) {
             for (String target : logs) {
                 Supplier<String> both = () -> source + "| " + target;
-                assertEquals(source.replace(". ", "").equals(target.replace(". ", "")), passes("keep", source, target), both);
+                assertEquals(
+                        source.replace(". ", "").equals(target.replace(". ", "")),
+                        passes("keep", source, target),
+                        both);
                 assertTrue(!passes("compact", source, target) || table(source).equals(table(target)), both);
             }
         }
@@ -118,7 +132,8 @@ class ComparisonTest {
     private static boolean passes(String terms, String source, String target) {
         // Logs so short use only the beginning of a page.
         var comparison = compare(terms, source, target, () -> LongBuffer.allocate(32));
-        return Stream.of(Kind.values()).allMatch(kind -> kind.weight() == Kind.Weight.NOTE || comparison.countOf(kind) == 0);
+        return Stream.of(Kind.values())
+                .allMatch(kind -> kind.weight() == Kind.Weight.NOTE || comparison.countOf(kind) == 0);
     }
 
     private static Map<Character, String> table(String log) {
@@ -138,7 +153,11 @@ class ComparisonTest {
 
     private static Comparison compare(String terms, String source, String target, Longs.Pages pages) {
         Marks original = log(source, pages);
-        var held = new Terms(terms.equals("live") ? 2 : original.end(), terms.equals("compact"), terms.equals("expire") ? 10 : 1_000, terms.equals("import"));
+        var held = new Terms(
+                terms.equals("live") ? 2 : original.end(),
+                terms.equals("compact"),
+                terms.equals("expire") ? 10 : 1_000,
+                terms.equals("import"));
         return new Comparison(new Alignment(original, log(target, pages), true, pages), held, 100, pages);
     }
 

@@ -10,12 +10,38 @@ import org.junit.jupiter.api.Test;
 class SettingsTest {
     @Test
     void whatWasSetOrDecidesWhatIsKeptMustAgree() {
-        var source = new Settings(Map.of("retention.ms", "-1", "segment.ms", "1", "flush.ms", "1", "max.message.bytes", "100",
-                "cleanup.policy", "compact, delete", "message.format.version", "2.8"), Set.of("segment.ms", "message.format.version"));
-        var target = new Settings(Map.of("retention.ms", "7", "segment.ms", "2", "flush.ms", "2", "max.message.bytes", "200",
-                "cleanup.policy", "delete,compact"), Set.of());
+        var source = new Settings(
+                Map.of(
+                        "retention.ms",
+                        "-1",
+                        "segment.ms",
+                        "1",
+                        "flush.ms",
+                        "1",
+                        "max.message.bytes",
+                        "100",
+                        "cleanup.policy",
+                        "compact, delete",
+                        "message.format.version",
+                        "2.8"),
+                Set.of("segment.ms", "message.format.version"));
+        var target = new Settings(
+                Map.of(
+                        "retention.ms",
+                        "7",
+                        "segment.ms",
+                        "2",
+                        "flush.ms",
+                        "2",
+                        "max.message.bytes",
+                        "200",
+                        "cleanup.policy",
+                        "delete,compact"),
+                Set.of());
         assertEquals(Map.of("retention.ms", "-1", "segment.ms", "1"), source.lackingIn(target, Set.of()));
-        assertEquals(Map.of("max.message.bytes", "200", "segment.ms", "2"), target.lackingIn(source, Set.of("retention.ms")));
+        assertEquals(
+                Map.of("max.message.bytes", "200", "segment.ms", "2"),
+                target.lackingIn(source, Set.of("retention.ms")));
         assertEquals(List.of("message.format.version"), source.withoutCounterpartIn(target));
         assertEquals(new Terms(5, true, Long.MAX_VALUE, false), Terms.of(source, 5, false));
         assertEquals(7, Terms.of(target, 5, false).keptMs());

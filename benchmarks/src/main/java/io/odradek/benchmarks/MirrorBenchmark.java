@@ -1,0 +1,95 @@
+package io.odradek.benchmarks;
+
+import io.odradek.benchmarks.load.ApacheTools;
+import io.odradek.benchmarks.load.CpuTime;
+import io.odradek.benchmarks.report.Unit;
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.migrate.Mirror;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+
+/** MirrorMaker, as it is configured for a move, copies a topic from one node of Apache Kafka; then the copy is verified. */
+record MirrorBenchmark(int seconds) implements Benchmark {
+    private static final String TOPIC = "mirrored";
+    private static final int PARTITIONS = 6;
+    private static final int RECORD_BYTES = 1_000;
+    private static final int RECORDS_PER_SECOND = 100_000;
+
+    /** MirrorMaker starts anew in every turn, so the first part of a copy is not measured. */
+    private static final double UNMEASURED = 0.2;
+
+    private record Rates(double copiedMb, double cpuSecondsPerGb, double verifiedMb) {}
+
+    @Override
+    public void run(Turn turn) throws Exception {
+        ProcessCluster source = turn.clusters().source(cluster -> {
+            cluster.createTopic(TOPIC, PARTITIONS, 1, Map.of());
+            new ApacheTools(cluster)
+                    .produce(new ApacheTools.Stream(TOPIC, RECORD_BYTES, List.of("batch.size=131072")), records());
+        });
+        ProcessCluster target = turn.warm(
+                Map.of("min.insync.replicas", "2", "group.initial.rebalance.delay.ms", "0"),
+                cluster -> copy(source, cluster, 0));
+        Rates rates = copy(source, target, turn.round());
+        turn.add("from Apache Kafka", Unit.MB_PER_SECOND, rates.copiedMb);
+        turn.add("from Apache Kafka: the target's nodes", Unit.CPU_SECONDS_PER_GB, rates.cpuSecondsPerGb);
+        turn.add("kafka-verify-mirror.sh", Unit.MB_PER_SECOND, rates.verifiedMb);
+    }
+
+    private Rates copy(ProcessCluster source, ProcessCluster target, int round) throws Exception {
+        var mirror =
+                new Mirror(new Distribution(Path.of("deploy/target/odradek")), source.bootstrap(), target.bootstrap());
+        Path file = mirror.migration(target.node(1).config().dir().resolveSibling("mirror.properties"), 3);
+        // Under a new name the source is copied from its beginning.
+        Files.writeString(file, Files.readString(file).replaceAll("\\bold\\b", "round" + round));
+        try (var maker = mirror.start(file)) {
+            Mirror.awaitTopics(maker, target, List.of(TOPIC));
+            double megabytes = megabytes(records() - awaitCopied(target, (long) (records() * UNMEASURED)));
+            long began = System.nanoTime();
+            CpuTime before = CpuTime.of(target);
+            awaitCopied(target, records());
+            long copied = System.nanoTime();
+            double cpu = CpuTime.of(target).since(before).sum();
+            maker.kill();
+            mirror.verify("--skip", "settings").ok();
+            long verified = System.nanoTime();
+            target.admin().deleteTopics(List.of(TOPIC)).all().get();
+            return new Rates(
+                    megabytes * 1e9 / (copied - began),
+                    cpu * 1e3 / megabytes,
+                    megabytes(records()) * 1e9 / (verified - copied));
+        }
+    }
+
+    private static long awaitCopied(ProcessCluster target, long records) {
+        var latest = IntStream.range(0, PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(p -> new TopicPartition(TOPIC, p), _ -> OffsetSpec.latest()));
+        return Await.value(records + " records are copied", Duration.ofMinutes(10), () -> {
+            // The questions are part of the nodes' work, so they are few.
+            Thread.sleep(80);
+            long copied = target.admin().listOffsets(latest).all().get().values().stream()
+                    .mapToLong(end -> end.offset())
+                    .sum();
+            return copied >= records ? Optional.of(copied) : Optional.empty();
+        });
+    }
+
+    private long records() {
+        return (long) seconds * RECORDS_PER_SECOND;
+    }
+
+    private static double megabytes(long records) {
+        return records * RECORD_BYTES / 1e6;
+    }
+}
