@@ -47,7 +47,8 @@ public record ControllerConfig(
         long electionTimeoutMs,
         Patience patience,
         Map<String, String> staticConfigs,
-        InitialUsers users, ByteString imported) {
+        InitialUsers users,
+        ByteString imported) {
 
     /** For followers that lag a little: this part of what lies between two snapshots. */
     private static final int RETAINED_PART = 5;
@@ -57,11 +58,32 @@ public record ControllerConfig(
     }
 
     /** Of a cluster that was not imported. */
-public ControllerConfig(int nodeId, String clusterId, String listenHost, int listenPort, QuorumConfig quorum, Path metadataDir, long electionTimeoutMs, Patience patience, Map<String, String> staticConfigs, InitialUsers users) {
-this(nodeId, clusterId, listenHost, listenPort, quorum, metadataDir, electionTimeoutMs, patience, staticConfigs, users, ByteString.EMPTY);
-}
+    public ControllerConfig(
+            int nodeId,
+            String clusterId,
+            String listenHost,
+            int listenPort,
+            QuorumConfig quorum,
+            Path metadataDir,
+            long electionTimeoutMs,
+            Patience patience,
+            Map<String, String> staticConfigs,
+            InitialUsers users) {
+        this(
+                nodeId,
+                clusterId,
+                listenHost,
+                listenPort,
+                quorum,
+                metadataDir,
+                electionTimeoutMs,
+                patience,
+                staticConfigs,
+                users,
+                ByteString.EMPTY);
+    }
 
-RaftConfig raft() {
+    RaftConfig raft() {
         RaftConfig raft = quorum.dynamic()
                 ? RaftConfig.dynamic(nodeId, quorum.directoryId(), quorum.voters(), metadataDir)
                 : RaftConfig.of(nodeId, quorum.voters(), metadataDir);

@@ -75,7 +75,10 @@ public final class StoppedController implements OfflineController {
                 List<Entry> entries = store.read(next, stored.getEndOffset() - 1, READ_BYTES);
                 for (Entry entry : entries) {
                     switch (entry.kind()) {
-                        case COMMAND -> MetadataBatch.parseFrom(entry.payload()).getRecordsList().forEach(replay::accept);
+                        case COMMAND ->
+                            MetadataBatch.parseFrom(entry.payload())
+                                    .getRecordsList()
+                                    .forEach(replay::accept);
                         case VOTERS -> voters = VoterSetFormat.decode(entry.payload());
                         case NO_OP -> {}
                     }
@@ -105,7 +108,9 @@ public final class StoppedController implements OfflineController {
 
     private static Optional<String> objection(ConfigRecord setting, Map<String, ResourceKey<?>> keys) {
         ResourceKey<?> key = keys.get(setting.getKey());
-        return key == null ? Optional.of("there is no such setting here") : key.key().problem(setting.getValue());
+        return key == null
+                ? Optional.of("there is no such setting here")
+                : key.key().problem(setting.getValue());
     }
 
     private static Optional<String> ofBroker(ConfigRecord setting) {
@@ -113,7 +118,8 @@ public final class StoppedController implements OfflineController {
         if (key == null || key.readOnly()) {
             return Optional.of("it is no dynamic setting here; put it into server.properties");
         }
-        if (key.name().equals(ReplicationKeys.MIN_INSYNC.name()) && !setting.getResourceName().isEmpty()) {
+        if (key.name().equals(ReplicationKeys.MIN_INSYNC.name())
+                && !setting.getResourceName().isEmpty()) {
             return Optional.of("it must be the same on all brokers");
         }
         return key.problem(setting.getValue());

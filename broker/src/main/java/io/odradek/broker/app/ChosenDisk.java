@@ -16,16 +16,20 @@ final class ChosenDisk {
     private ChosenDisk() {}
 
     /** Keeps the original of an imported node from being written to. */
-static Disk open(List<Path> logDirs) throws StartupException {
-Disk disk = open();
-return logDirs.stream().anyMatch(directory -> mayBeImported(disk, directory)) ? new LinkedDisk(disk) : disk;
-}
+    static Disk open(List<Path> logDirs) throws StartupException {
+        Disk disk = open();
+        return logDirs.stream().anyMatch(directory -> mayBeImported(disk, directory)) ? new LinkedDisk(disk) : disk;
+    }
 
-private static boolean mayBeImported(Disk disk, Path directory) {
-try { return disk.exists(directory.resolve(TransferFiles.RECEIPT)); } catch (IOException e) { return true; }
-}
+    private static boolean mayBeImported(Disk disk, Path directory) {
+        try {
+            return disk.exists(directory.resolve(TransferFiles.RECEIPT));
+        } catch (IOException e) {
+            return true;
+        }
+    }
 
-static Disk open() throws StartupException {
+    static Disk open() throws StartupException {
         String name = System.getProperty(PROPERTY, "");
         if (name.isEmpty()) {
             return new NioDisk();

@@ -66,7 +66,8 @@ final class ControllerRole {
                             config.get(NodeKeys.ELECTION_TIMEOUT_MS),
                             new Patience(config.get(NodeKeys.SESSION_TIMEOUT_MS), config.suspectTimeoutMs()),
                             config.given(),
-                            users(disk, plan.metadataDir()), imported(disk, plan.metadataDir())),
+                            users(disk, plan.metadataDir()),
+                            imported(disk, plan.metadataDir())),
                     disk,
                     encryption.controllers(),
                     fatal);
@@ -80,10 +81,12 @@ final class ControllerRole {
     }
 
     private static ByteString imported(Disk disk, Path directory) throws IOException {
-return TransferFiles.read(disk, directory.resolve(TransferFiles.INITIAL_METADATA)).map(ByteString::copyFrom).orElse(ByteString.EMPTY);
-}
+        return TransferFiles.read(disk, directory.resolve(TransferFiles.INITIAL_METADATA))
+                .map(ByteString::copyFrom)
+                .orElse(ByteString.EMPTY);
+    }
 
-/** They count only where the cluster begins; then they can still be added. */
+    /** They count only where the cluster begins; then they can still be added. */
     private static InitialUsers users(Disk disk, Path directory) {
         try {
             return InitialUsers.read(disk, directory);

@@ -54,9 +54,11 @@ public record BrokerImage(
     }
 
     /** An import has filled its directories, and it has not started on them yet: any other has a listener. */
-public boolean isAwaitedFromImport() { return endpoints.isEmpty() && !logDirs.isEmpty(); }
+    public boolean isAwaitedFromImport() {
+        return endpoints.isEmpty() && !logDirs.isEmpty();
+    }
 
-/** Whether a replica in that directory can be used, as far as one knows. */
+    /** Whether a replica in that directory can be used, as far as one knows. */
     public boolean hasOnline(UUID directory) {
         return directory.equals(PartitionImage.UNASSIGNED) || logDirs.isEmpty() || logDirs.contains(directory);
     }

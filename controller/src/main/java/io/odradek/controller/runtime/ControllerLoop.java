@@ -45,7 +45,7 @@ public final class ControllerLoop implements StateMachine {
     /** Memory for changes that readers who lag a little, or reconnect, need. */
     private static final int RECENT_BYTES = 32 << 20;
 
-private static final long BOOTSTRAP_AGAIN_NANOS = 100_000_000;
+    private static final long BOOTSTRAP_AGAIN_NANOS = 100_000_000;
 
     private final Shard shard;
     private final ControllerSettings settings;
@@ -184,14 +184,18 @@ private static final long BOOTSTRAP_AGAIN_NANOS = 100_000_000;
      */
     public <R> void submit(Command<R> command, Consumer<Answer<R>> answer) {
         admit(command, _ -> List.of(), answer);
-}
+    }
 
-/** Nothing is decided on a part of what was imported. */
-private <R> void admit(Command<R> command, Function<R, List<Answered>> answered, Consumer<Answer<R>> answer) {
-if (state != null && !settings.imported().isEmpty() && state.image().clusterId().isEmpty()) {
-answer.accept(new Answer.Busy<>());
-} else { submit(command, answered, answer); }
-}
+    /** Nothing is decided on a part of what was imported. */
+    private <R> void admit(Command<R> command, Function<R, List<Answered>> answered, Consumer<Answer<R>> answer) {
+        if (state != null
+                && !settings.imported().isEmpty()
+                && state.image().clusterId().isEmpty()) {
+            answer.accept(new Answer.Busy<>());
+        } else {
+            submit(command, answered, answer);
+        }
+    }
 
     /**
      * {@link #submit} for what its sender may ask again: decided once, and answered alike each
@@ -209,7 +213,9 @@ answer.accept(new Answer.Busy<>());
         if (state != null && !once.isFirst(asked, again)) {
             return;
         }
-        admit(command, reply -> List.of(Answered.newBuilder()
+        admit(
+                command,
+                reply -> List.of(Answered.newBuilder()
                         .setRequestId(Uuids.toProto(asked.id()))
                         .setAnswer(kept.apply(reply))
                         .build()),
@@ -398,10 +404,14 @@ answer.accept(new Answer.Busy<>());
         List.copyOf(listeners).forEach(l -> l.gained(newTerm));
     }
 
-    private void bootstrap() { submit(ControllerState.bootstrap(), _ -> List.of(), this::bootstrapped); }
+    private void bootstrap() {
+        submit(ControllerState.bootstrap(), _ -> List.of(), this::bootstrapped);
+    }
 
-private void bootstrapped(Answer<Boolean> answer) {
-if (answer instanceof Answer.Busy<Boolean>) { var _ = shard.schedule(this::bootstrap, BOOTSTRAP_AGAIN_NANOS); }
+    private void bootstrapped(Answer<Boolean> answer) {
+        if (answer instanceof Answer.Busy<Boolean>) {
+            var _ = shard.schedule(this::bootstrap, BOOTSTRAP_AGAIN_NANOS);
+        }
         if (answer instanceof Answer.Failed<Boolean>(String message)) {
             throw new IllegalStateException(message);
         }

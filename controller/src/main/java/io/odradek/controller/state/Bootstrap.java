@@ -33,30 +33,37 @@ final class Bootstrap {
             return Decision.reply(false);
         }
         return write(view, lacking(view), 0);
-}
+    }
 
-private static List<MetadataRecord> lacking(View view) {
-Set<MetadataRecord> written = new HashSet<>(ImageRecords.snapshot(view.image()));
-try {
-return MetadataBatch.parseFrom(view.settings().imported()).getRecordsList().stream().filter(record -> !written.contains(record)).toList();
-} catch (InvalidProtocolBufferException e) {
-throw new IllegalStateException("The imported metadata cannot be read: import this node again.", e);
-}
-}
+    private static List<MetadataRecord> lacking(View view) {
+        Set<MetadataRecord> written = new HashSet<>(ImageRecords.snapshot(view.image()));
+        try {
+            return MetadataBatch.parseFrom(view.settings().imported()).getRecordsList().stream()
+                    .filter(record -> !written.contains(record))
+                    .toList();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("The imported metadata cannot be read: import this node again.", e);
+        }
+    }
 
-private static Decision<Boolean> write(View view, List<MetadataRecord> imported, int from) {
-if (from == imported.size()) { return begin(view); }
-Batch batch = new Batch(view);
-int next = from;
-// No topic may be without a partition.
-do { batch.add(imported.get(next++)); } while (next < imported.size() && (!batch.full() || imported.get(next - 1).hasTopic()));
-int rest = next;
-return Decision.first(batch.records(), true, later -> write(later, imported, rest));
-}
+    private static Decision<Boolean> write(View view, List<MetadataRecord> imported, int from) {
+        if (from == imported.size()) {
+            return begin(view);
+        }
+        Batch batch = new Batch(view);
+        int next = from;
+        // No topic may be without a partition.
+        do {
+            batch.add(imported.get(next++));
+        } while (next < imported.size()
+                && (!batch.full() || imported.get(next - 1).hasTopic()));
+        int rest = next;
+        return Decision.first(batch.records(), true, later -> write(later, imported, rest));
+    }
 
-private static Decision<Boolean> begin(View view) {
-List<MetadataRecord> records = new ArrayList<>();
-records.add(Records.cluster(view.settings().clusterId()));
+    private static Decision<Boolean> begin(View view) {
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(Records.cluster(view.settings().clusterId()));
         new TreeMap<>(view.settings().features())
                 .forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
         // Eligible leader replicas are only true if every broker and controller goes by the same

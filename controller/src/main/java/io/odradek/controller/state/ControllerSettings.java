@@ -31,7 +31,8 @@ public record ControllerSettings(
         Patience patience,
         Map<String, Integer> features,
         Map<ScramUser, ScramCredential> users,
-        int batchBytes, ByteString imported) {
+        int batchBytes,
+        ByteString imported) {
     private static final int BATCH_BYTES = 1 << 20;
     private static final long LEADER_RETURN_DELAY_MS = 5_000;
 
@@ -51,11 +52,11 @@ public record ControllerSettings(
             Map<String, Integer> features,
             Map<ScramUser, ScramCredential> users) {
         this(clusterId, staticConfigs, patience, features, users, BATCH_BYTES, ByteString.EMPTY);
-}
+    }
 
-public ControllerSettings importing(ByteString batch) {
-return new ControllerSettings(clusterId, staticConfigs, patience, features, users, batchBytes, batch);
-}
+    public ControllerSettings importing(ByteString batch) {
+        return new ControllerSettings(clusterId, staticConfigs, patience, features, users, batchBytes, batch);
+    }
 
     public static ControllerSettings of(String clusterId, Map<String, String> staticConfigs) {
         return new ControllerSettings(

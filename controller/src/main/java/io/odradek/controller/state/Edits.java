@@ -32,16 +32,19 @@ final class Edits {
     PartitionEdit of(TopicPartition tp) {
         Rules of = rules.computeIfAbsent(tp.topicId(), this::rulesOf);
         PartitionImage partition = BrokerLife.partition(view, tp);
-return new PartitionEdit(tp.topicId(), partition, of.minInsyncReplicas(), activity).uncleanAllowed(of.uncleanAllowed() && !awaitsFirstLeader(partition));
-}
+        return new PartitionEdit(tp.topicId(), partition, of.minInsyncReplicas(), activity)
+                .uncleanAllowed(of.uncleanAllowed() && !awaitsFirstLeader(partition));
+    }
 
-/**
- * Imported, and as the import left it; any other partition begins with a leader. The order in which nodes are started
- * must not cost it records.
- */
-private static boolean awaitsFirstLeader(PartitionImage partition) {
-return partition.partitionEpoch() == 0 && partition.leader() == PartitionImage.NO_LEADER && !partition.eligibleLeaderReplicas().isEmpty();
-}
+    /**
+     * Imported, and as the import left it; any other partition begins with a leader. The order in which nodes are started
+     * must not cost it records.
+     */
+    private static boolean awaitsFirstLeader(PartitionImage partition) {
+        return partition.partitionEpoch() == 0
+                && partition.leader() == PartitionImage.NO_LEADER
+                && !partition.eligibleLeaderReplicas().isEmpty();
+    }
 
     private Rules rulesOf(UUID topicId) {
         @Nullable TopicImage topic = view.image().topics().get(topicId);

@@ -132,10 +132,12 @@ public record Registration(
         }
         @Nullable BrokerImage known = view.image().brokers().get(brokerId);
         if (known != null && known.isAwaitedFromImport() && Collections.disjoint(known.logDirs(), logDirs)) {
-throw new Refusal(ErrorCode.INVALID_REGISTRATION,
-"Broker %d was not imported from the same inventories as the controllers: kafka-storage.sh import must print the same fingerprint on all nodes. If its disks were lost since, run kafka-cluster.sh unregister --id %d.".formatted(brokerId, brokerId));
-}
-if (known != null
+            throw new Refusal(
+                    ErrorCode.INVALID_REGISTRATION,
+                    "Broker %d was not imported from the same inventories as the controllers: kafka-storage.sh import must print the same fingerprint on all nodes. If its disks were lost since, run kafka-cluster.sh unregister --id %d."
+                            .formatted(brokerId, brokerId));
+        }
+        if (known != null
                 && !known.incarnationId().equals(incarnationId)
                 && view.sessions().attached(brokerId)) {
             throw new Refusal(

@@ -59,7 +59,13 @@ final class Harness {
     Harness(Map<String, String> staticConfigs, RandomGenerator random, int batchBytes) {
         ControllerSettings defaults = ControllerSettings.of(CLUSTER_ID, staticConfigs);
         this.settings = new ControllerSettings(
-                CLUSTER_ID, staticConfigs, defaults.patience(), defaults.features(), Map.of(), batchBytes, ByteString.EMPTY);
+                CLUSTER_ID,
+                staticConfigs,
+                defaults.patience(),
+                defaults.features(),
+                Map.of(),
+                batchBytes,
+                ByteString.EMPTY);
         this.random = random;
         this.state = new ControllerState(ClusterImage.EMPTY, settings, random, nowMs);
         run(ControllerState.bootstrap());

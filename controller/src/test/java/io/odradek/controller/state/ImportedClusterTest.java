@@ -32,11 +32,29 @@ final class ImportedClusterTest {
         MetadataBatch.Builder batch = MetadataBatch.newBuilder();
         List<UUID> directories = List.of(new UUID(1, 1), new UUID(2, 1));
         for (int id = 1; id <= 2; id++) {
-            batch.addRecords(ImageRecords.broker(new BrokerImage(id, 0, Uuids.ZERO, List.of(), "", true, false, List.of(directories.get(id - 1)))));
+            batch.addRecords(ImageRecords.broker(
+                    new BrokerImage(id, 0, Uuids.ZERO, List.of(), "", true, false, List.of(directories.get(id - 1)))));
         }
-        var partitions = IntStream.range(0, 3).mapToObj(p -> new PartitionImage(p, List.of(1, 2), List.of(), List.of(2), List.of(), List.of(), List.of(), -1, 7, 0, false, directories)).toList();
-        return batch.addAllRecords(ImageRecords.topic(new TopicImage(new UUID(9, 9), "t", TreePVector.from(partitions))))
-                .addRecords(ImageRecords.config(ConfigResource.topic("t"), "unclean.leader.election.enable", "true")).build().toByteString();
+        var partitions = IntStream.range(0, 3)
+                .mapToObj(p -> new PartitionImage(
+                        p,
+                        List.of(1, 2),
+                        List.of(),
+                        List.of(2),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        -1,
+                        7,
+                        0,
+                        false,
+                        directories))
+                .toList();
+        return batch.addAllRecords(
+                        ImageRecords.topic(new TopicImage(new UUID(9, 9), "t", TreePVector.from(partitions))))
+                .addRecords(ImageRecords.config(ConfigResource.topic("t"), "unclean.leader.election.enable", "true"))
+                .build()
+                .toByteString();
     }
 
     private void leadOn(ClusterImage image) {
@@ -65,15 +83,27 @@ final class ImportedClusterTest {
     @Test
     void whoStartsFirstDoesNotLeadWithLessEvenWhereUncleanElectionsAreAllowed() {
         cluster.join(1, "");
-        assertEquals(-1, cluster.image().partition(new UUID(9, 9), 0).orElseThrow().leader());
+        assertEquals(
+                -1, cluster.image().partition(new UUID(9, 9), 0).orElseThrow().leader());
         cluster.join(2, "");
-        assertEquals(2, cluster.image().partition(new UUID(9, 9), 0).orElseThrow().leader());
+        assertEquals(
+                2, cluster.image().partition(new UUID(9, 9), 0).orElseThrow().leader());
     }
 
     @Test
     void aBrokerOfAnotherImportIsRefused() {
-        Registration other = new Registration(Harness.CLUSTER_ID, 1, new UUID(5, 5), List.of(new BrokerImage.Endpoint("PLAINTEXT", "host", 9092, "PLAINTEXT")), "",
-                List.of(new UUID(7, 7)), new Patience(9_000, 1_500), -1, false, 0);
-        assertEquals(ErrorCode.INVALID_REGISTRATION, cluster.register(other).error().code());
+        Registration other = new Registration(
+                Harness.CLUSTER_ID,
+                1,
+                new UUID(5, 5),
+                List.of(new BrokerImage.Endpoint("PLAINTEXT", "host", 9092, "PLAINTEXT")),
+                "",
+                List.of(new UUID(7, 7)),
+                new Patience(9_000, 1_500),
+                -1,
+                false,
+                0);
+        assertEquals(
+                ErrorCode.INVALID_REGISTRATION, cluster.register(other).error().code());
     }
 }

@@ -41,29 +41,64 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 record Contents(SortedSet<String> lines) {
 
     static Collection<TopicDescription> topics(Admin admin) throws Exception {
-        return admin.describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get()).allTopicNames().get().values();
+        return admin.describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names()
+                        .get())
+                .allTopicNames()
+                .get()
+                .values();
     }
 
     /** ACLs, quotas and, if asked, a user. */
     static void addAccess(Admin admin, boolean scram) throws Exception {
         admin.createAcls(List.of(
-                new AclBinding(new ResourcePattern(ResourceType.TOPIC, "plain", PatternType.PREFIXED), new AccessControlEntry("User:CN=anna, O=shop", "*", AclOperation.DESCRIBE_CONFIGS, AclPermissionType.ALLOW)),
-                new AclBinding(new ResourcePattern(ResourceType.TRANSACTIONAL_ID, "*", PatternType.LITERAL), new AccessControlEntry("User:bert", "127.0.0.1", AclOperation.WRITE, AclPermissionType.DENY)))).all().get();
-        var rate = List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 5e8), new ClientQuotaAlteration.Op("consumer_byte_rate", 6e8));
-        admin.alterClientQuotas(Stream.of(Map.of("user", "anna"), Map.of("user", "CN=bert, O=shop", "client-id", "till"), Collections.<String, String>singletonMap("client-id", null))
-                .map(entity -> new ClientQuotaAlteration(new ClientQuotaEntity(entity), rate)).toList()).all().get();
+                        new AclBinding(
+                                new ResourcePattern(ResourceType.TOPIC, "plain", PatternType.PREFIXED),
+                                new AccessControlEntry(
+                                        "User:CN=anna, O=shop",
+                                        "*",
+                                        AclOperation.DESCRIBE_CONFIGS,
+                                        AclPermissionType.ALLOW)),
+                        new AclBinding(
+                                new ResourcePattern(ResourceType.TRANSACTIONAL_ID, "*", PatternType.LITERAL),
+                                new AccessControlEntry(
+                                        "User:bert", "127.0.0.1", AclOperation.WRITE, AclPermissionType.DENY))))
+                .all()
+                .get();
+        var rate = List.of(
+                new ClientQuotaAlteration.Op("producer_byte_rate", 5e8),
+                new ClientQuotaAlteration.Op("consumer_byte_rate", 6e8));
+        admin.alterClientQuotas(Stream.of(
+                                Map.of("user", "anna"),
+                                Map.of("user", "CN=bert, O=shop", "client-id", "till"),
+                                Collections.<String, String>singletonMap("client-id", null))
+                        .map(entity -> new ClientQuotaAlteration(new ClientQuotaEntity(entity), rate))
+                        .toList())
+                .all()
+                .get();
         if (scram) {
-            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("anna", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 5000), "secret"))).all().get();
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                            "anna", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 5000), "secret")))
+                    .all()
+                    .get();
         }
     }
 
     static Contents of(ProcessCluster cluster, boolean scram) throws Exception {
         Admin admin = cluster.admin();
-        SortedSet<String> lines = new TreeSet<>(Set.of("cluster " + admin.describeCluster().clusterId().get()));
+        SortedSet<String> lines = new TreeSet<>(
+                Set.of("cluster " + admin.describeCluster().clusterId().get()));
         List<TopicPartition> partitions = new ArrayList<>();
         for (TopicDescription topic : topics(admin)) {
             topic.partitions().forEach(partition -> {
-                lines.add("%s-%d %s on %s".formatted(topic.name(), partition.partition(), topic.topicId(), partition.replicas().stream().map(node -> node.id()).toList()));
+                lines.add("%s-%d %s on %s"
+                        .formatted(
+                                topic.name(),
+                                partition.partition(),
+                                topic.topicId(),
+                                partition.replicas().stream()
+                                        .map(node -> node.id())
+                                        .toList()));
                 if (!topic.isInternal()) {
                     partitions.add(new TopicPartition(topic.name(), partition.partition()));
                 }
@@ -71,12 +106,22 @@ record Contents(SortedSet<String> lines) {
         }
         lines.addAll(records(cluster, partitions));
         for (var group : admin.listGroups().all().get()) {
-            admin.listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata().get().forEach((at, offset) -> lines.add(group.groupId() + " " + at + " " + offset));
+            admin.listConsumerGroupOffsets(group.groupId())
+                    .partitionsToOffsetAndMetadata()
+                    .get()
+                    .forEach((at, offset) -> lines.add(group.groupId() + " " + at + " " + offset));
         }
         admin.describeAcls(AclBindingFilter.ANY).values().get().forEach(acl -> lines.add(acl.toString()));
-        admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().forEach((entity, values) -> lines.add(new TreeMap<>(entity.entries()) + " " + new TreeMap<>(values)));
+        admin.describeClientQuotas(ClientQuotaFilter.all())
+                .entities()
+                .get()
+                .forEach((entity, values) -> lines.add(new TreeMap<>(entity.entries()) + " " + new TreeMap<>(values)));
         if (scram) {
-            admin.describeUserScramCredentials(List.of("anna")).all().get().values().forEach(user -> lines.add(user.toString()));
+            admin.describeUserScramCredentials(List.of("anna"))
+                    .all()
+                    .get()
+                    .values()
+                    .forEach(user -> lines.add(user.toString()));
         }
         return new Contents(lines);
     }
@@ -84,15 +129,26 @@ record Contents(SortedSet<String> lines) {
     /** Those that are committed; of a compacted topic the last of each key. */
     static Collection<String> records(ProcessCluster cluster, List<TopicPartition> partitions) {
         Map<String, String> records = new HashMap<>();
-        try (var consumer = new KafkaConsumer<>(cluster.client(Map.of("isolation.level", "read_committed", "max.poll.records", "1000000")), new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = new KafkaConsumer<>(
+                cluster.client(Map.of("isolation.level", "read_committed", "max.poll.records", "1000000")),
+                new StringDeserializer(),
+                new StringDeserializer())) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             Await.until("all is read", Moves.PATIENCE, () -> {
                 for (var record : consumer.poll(Duration.ofMillis(200))) {
                     String at = record.topic() + "-" + record.partition();
-                    records.put(at + " " + (at.startsWith("compacted") ? record.key() : record.offset()),
-                            "%s@%d %d %s=%s %s".formatted(at, record.offset(), record.timestamp(), record.key(), record.value(), List.of(record.headers().toArray())));
+                    records.put(
+                            at + " " + (at.startsWith("compacted") ? record.key() : record.offset()),
+                            "%s@%d %d %s=%s %s"
+                                    .formatted(
+                                            at,
+                                            record.offset(),
+                                            record.timestamp(),
+                                            record.key(),
+                                            record.value(),
+                                            List.of(record.headers().toArray())));
                 }
                 return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
             });
@@ -107,6 +163,9 @@ record Contents(SortedSet<String> lines) {
     }
 
     private List<String> without(Contents other) {
-        return lines.stream().filter(line -> !other.lines.contains(line)).limit(10).toList();
+        return lines.stream()
+                .filter(line -> !other.lines.contains(line))
+                .limit(10)
+                .toList();
     }
 }

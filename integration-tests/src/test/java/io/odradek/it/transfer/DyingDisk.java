@@ -19,35 +19,59 @@ final class DyingDisk extends WrappedDisk {
         this.last = last;
     }
 
-    static DyingDisk never() { return new DyingDisk(Integer.MAX_VALUE); }
+    static DyingDisk never() {
+        return new DyingDisk(Integer.MAX_VALUE);
+    }
 
-    int steps() { return steps.get(); }
+    int steps() {
+        return steps.get();
+    }
 
     private void step() throws IOException {
-        if (steps.getAndIncrement() >= last) { throw new IOException("killed"); }
+        if (steps.getAndIncrement() >= last) {
+            throw new IOException("killed");
+        }
     }
 
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
-        if (mode == Mode.CREATE) { step(); }
+        if (mode == Mode.CREATE) {
+            step();
+        }
         return new WrappedDisk.File(super.open(path, mode)) {
             @Override
-            public void write(ByteBuffer src, long position) throws IOException { step(); super.write(src, position); }
+            public void write(ByteBuffer src, long position) throws IOException {
+                step();
+                super.write(src, position);
+            }
 
             @Override
-            public void sync() throws IOException { step(); }
+            public void sync() throws IOException {
+                step();
+            }
         };
     }
 
     @Override
-    public void createDirectories(Path directory) throws IOException { step(); super.createDirectories(directory); }
+    public void createDirectories(Path directory) throws IOException {
+        step();
+        super.createDirectories(directory);
+    }
 
     @Override
-    public void rename(Path from, Path to) throws IOException { step(); super.rename(from, to); }
+    public void rename(Path from, Path to) throws IOException {
+        step();
+        super.rename(from, to);
+    }
 
     @Override
-    public void delete(Path path) throws IOException { step(); super.delete(path); }
+    public void delete(Path path) throws IOException {
+        step();
+        super.delete(path);
+    }
 
     @Override
-    public void syncDirectory(Path directory) throws IOException { step(); }
+    public void syncDirectory(Path directory) throws IOException {
+        step();
+    }
 }

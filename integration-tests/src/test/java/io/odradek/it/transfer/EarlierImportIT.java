@@ -34,8 +34,18 @@ final class EarlierImportIT {
 
     /** The releases whose message formats each topic has, one after the other. */
     private static final Map<String, List<String>> FORMATS = Map.of(
-            "format-0", List.of("0.9.0"), "format-1", List.of("0.10.2"), "formats-rising", List.of("0.9.0", "0.10.2", "2.8"),
-            "formats-back-and-forth", List.of("2.8", "0.10.2", "2.8"), "compacted-formats", List.of("0.9.0", "0.10.2", "2.8"), "stamped-format-1", List.of("0.10.2"));
+            "format-0",
+            List.of("0.9.0"),
+            "format-1",
+            List.of("0.10.2"),
+            "formats-rising",
+            List.of("0.9.0", "0.10.2", "2.8"),
+            "formats-back-and-forth",
+            List.of("2.8", "0.10.2", "2.8"),
+            "compacted-formats",
+            List.of("0.9.0", "0.10.2", "2.8"),
+            "stamped-format-1",
+            List.of("0.10.2"));
 
     @Test
     void zooKeeperAndAllThreeMessageFormats() throws Exception {
@@ -51,14 +61,35 @@ final class EarlierImportIT {
             Population.SMALL.settle(old);
             Contents before = Contents.of(old, true);
             String configs = "kafka.admin.ConfigCommand";
-            Path described = Files.writeString(ours.node(1).config().dir().resolveSibling("described.txt"),
+            Path described = Files.writeString(
+                    ours.node(1).config().dir().resolveSibling("described.txt"),
                     kafka.tool("kafka.admin.TopicCommand", "--bootstrap-server", old.bootstrap(), "--describe")
-                    + kafka.tool("kafka.admin.AclCommand", "--bootstrap-server", old.bootstrap(), "--list")
-                    + kafka.tool(configs, "--bootstrap-server", old.bootstrap(), "--describe", "--entity-type", "topics")
-                    + kafka.tool(configs, "--bootstrap-server", old.bootstrap(), "--describe", "--entity-type", "brokers")
-                    + kafka.tool(configs, "--zookeeper", zooKeeper, "--describe", "--entity-type", "users")
-                    + kafka.tool(configs, "--zookeeper", zooKeeper, "--describe", "--entity-type", "clients")
-                    + kafka.tool(configs, "--zookeeper", zooKeeper, "--describe", "--entity-type", "users", "--entity-type", "clients"));
+                            + kafka.tool("kafka.admin.AclCommand", "--bootstrap-server", old.bootstrap(), "--list")
+                            + kafka.tool(
+                                    configs,
+                                    "--bootstrap-server",
+                                    old.bootstrap(),
+                                    "--describe",
+                                    "--entity-type",
+                                    "topics")
+                            + kafka.tool(
+                                    configs,
+                                    "--bootstrap-server",
+                                    old.bootstrap(),
+                                    "--describe",
+                                    "--entity-type",
+                                    "brokers")
+                            + kafka.tool(configs, "--zookeeper", zooKeeper, "--describe", "--entity-type", "users")
+                            + kafka.tool(configs, "--zookeeper", zooKeeper, "--describe", "--entity-type", "clients")
+                            + kafka.tool(
+                                    configs,
+                                    "--zookeeper",
+                                    zooKeeper,
+                                    "--describe",
+                                    "--entity-type",
+                                    "users",
+                                    "--entity-type",
+                                    "clients"));
             kafka.stop();
             var files = Moves.files(old);
 
@@ -89,7 +120,14 @@ final class EarlierImportIT {
         try (var old = Moves.ours(withController(Moves.spec("kraft-old", 2)));
                 var kafka = new EarlierKafka(version, old);
                 var ours = Moves.ours(withController(Moves.spec("kraft-ours", 2)))) {
-            old.nodes().forEach(node -> kafka.tool("kafka.tools.StorageTool", "format", "-t", old.clusterId(), "-c", node.config().file().toString()));
+            old.nodes()
+                    .forEach(node -> kafka.tool(
+                            "kafka.tools.StorageTool",
+                            "format",
+                            "-t",
+                            old.clusterId(),
+                            "-c",
+                            node.config().file().toString()));
             kafka.start();
             Contents.addAccess(old.admin(), scram);
             old.createTopic("deleted", 2, 2, Map.of("retention.ms", "1"));
@@ -105,21 +143,44 @@ final class EarlierImportIT {
     }
 
     private static ClusterSpec withController(ClusterSpec spec) {
-        return new ClusterSpec(spec.name(), spec.brokers(), 1, spec.quorum(), spec.config(), spec.environment(), spec.sites());
+        return new ClusterSpec(
+                spec.name(), spec.brokers(), 1, spec.quorum(), spec.config(), spec.environment(), spec.sites());
     }
 
     private static void writeAllFormats(ProcessCluster cluster) throws Exception {
         for (var topic : FORMATS.entrySet()) {
             String name = topic.getKey();
-            cluster.createTopic(name, 1, 3, Map.of(FORMAT, topic.getValue().getFirst(), "segment.bytes", name.endsWith("forth") ? "2000000" : "6000", "min.cleanable.dirty.ratio", "0.01",
-                    "cleanup.policy", name.startsWith("compacted") ? "compact" : "delete", "message.timestamp.type", name.startsWith("stamped") ? "LogAppendTime" : "CreateTime"));
+            cluster.createTopic(
+                    name,
+                    1,
+                    3,
+                    Map.of(
+                            FORMAT,
+                            topic.getValue().getFirst(),
+                            "segment.bytes",
+                            name.endsWith("forth") ? "2000000" : "6000",
+                            "min.cleanable.dirty.ratio",
+                            "0.01",
+                            "cleanup.policy",
+                            name.startsWith("compacted") ? "compact" : "delete",
+                            "message.timestamp.type",
+                            name.startsWith("stamped") ? "LogAppendTime" : "CreateTime"));
             for (String release : topic.getValue()) {
-                cluster.admin().incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name),
-                        List.of(new AlterConfigOp(new ConfigEntry(FORMAT, release), AlterConfigOp.OpType.SET)))).all().get();
+                cluster.admin()
+                        .incrementalAlterConfigs(Map.of(
+                                new ConfigResource(ConfigResource.Type.TOPIC, name),
+                                List.of(new AlterConfigOp(new ConfigEntry(FORMAT, release), AlterConfigOp.OpType.SET))))
+                        .all()
+                        .get();
                 for (String codec : List.of("none", "gzip", "snappy", "lz4", "none")) {
-                    try (var producer = Population.producer(cluster.bootstrap(), Map.of("enable.idempotence", "false", "compression.type", codec, "batch.size", "500"))) {
+                    try (var producer = Population.producer(
+                            cluster.bootstrap(),
+                            Map.of("enable.idempotence", "false", "compression.type", codec, "batch.size", "500"))) {
                         for (int n = 0; n < 100; n++) {
-                            var _ = producer.send(new ProducerRecord<>(name, n % 7 == 0 ? release + codec + n : "key-" + n % 5, release + " " + codec + " " + n));
+                            var _ = producer.send(new ProducerRecord<>(
+                                    name,
+                                    n % 7 == 0 ? release + codec + n : "key-" + n % 5,
+                                    release + " " + codec + " " + n));
                         }
                     }
                 }
@@ -131,16 +192,27 @@ final class EarlierImportIT {
     }
 
     private static void addScramListener(NodeProcess node, int port) throws IOException {
-        Files.writeString(node.config().file(), Files.readString(node.config().file())
-                .replaceAll("(?m)^(advertised\\.)?listeners=.*", "$0,USERS://127.0.0.1:" + port).replace("protocol.map=", "protocol.map=USERS:SASL_PLAINTEXT,") + """
+        Files.writeString(
+                node.config().file(),
+                Files.readString(node.config().file())
+                                .replaceAll("(?m)^(advertised\\.)?listeners=.*", "$0,USERS://127.0.0.1:" + port)
+                                .replace("protocol.map=", "protocol.map=USERS:SASL_PLAINTEXT,")
+                        + """
                 sasl.enabled.mechanisms=SCRAM-SHA-256
                 listener.name.users.scram-sha-256.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
                 """);
     }
 
     private static void logIn(int port) throws Exception {
-        try (Admin anna = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port, "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "SCRAM-SHA-256",
-                "sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required username=anna password=secret;"))) {
+        try (Admin anna = Admin.create(Map.of(
+                "bootstrap.servers",
+                "127.0.0.1:" + port,
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-256",
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=anna password=secret;"))) {
             assertEquals(Set.of(), anna.listTopics().names().get(), "she is let in, and no ACL shows her a topic");
         }
     }

@@ -27,27 +27,49 @@ final class EarlierKafka implements AutoCloseable {
     EarlierKafka(String version, ProcessCluster cluster) {
         this.libs = Path.of("kafka-earlier/target", version).toAbsolutePath();
         this.cluster = cluster;
-        assertTrue(Files.isDirectory(libs), "Run mvn -f integration-tests/kafka-earlier -Dkafka.version=" + version + " package");
+        assertTrue(
+                Files.isDirectory(libs),
+                "Run mvn -f integration-tests/kafka-earlier -Dkafka.version=" + version + " package");
     }
 
     /** Starts one, makes the nodes its brokers, and returns its address. */
     String withZooKeeper() throws IOException {
         Path home = cluster.node(1).config().dir().resolveSibling("zookeeper");
         int port = Ports.free();
-        Path config = Files.writeString(Files.createDirectories(home).resolve("zoo.cfg"),
-                "dataDir=%s\nclientPortAddress=127.0.0.1\nclientPort=%d\nadmin.enableServer=false\nforceSync=no\n".formatted(home, port));
-        zooKeeper = Background.start(java("org.apache.zookeeper.server.ZooKeeperServerMain", config.toString()), home, Map.of(), home.resolve("log"));
+        Path config = Files.writeString(
+                Files.createDirectories(home).resolve("zoo.cfg"),
+                "dataDir=%s\nclientPortAddress=127.0.0.1\nclientPort=%d\nadmin.enableServer=false\nforceSync=no\n"
+                        .formatted(home, port));
+        zooKeeper = Background.start(
+                java("org.apache.zookeeper.server.ZooKeeperServerMain", config.toString()),
+                home,
+                Map.of(),
+                home.resolve("log"));
         for (NodeProcess node : cluster.nodes()) {
-            Files.writeString(node.config().file(), Files.readString(node.config().file())
-                    .replaceAll("(?m)^(process.roles|controller\\.|authorizer).*\n|,CONTROLLER:.*", "").replace("node.id", "broker.id")
-                    + "authorizer.class.name=kafka.security.authorizer.AclAuthorizer\nzookeeper.connect=127.0.0.1:" + port + "\n");
+            Files.writeString(
+                    node.config().file(),
+                    Files.readString(node.config().file())
+                                    .replaceAll("(?m)^(process.roles|controller\\.|authorizer).*\n|,CONTROLLER:.*", "")
+                                    .replace("node.id", "broker.id")
+                            + "authorizer.class.name=kafka.security.authorizer.AclAuthorizer\nzookeeper.connect=127.0.0.1:"
+                            + port + "\n");
         }
         return "127.0.0.1:" + port;
     }
 
     private List<String> java(String... words) {
-        return Stream.concat(Stream.of("java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dzookeeper.jmx.log4j.disable=true",
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", libs + "/*"), Stream.of(words)).toList();
+        return Stream.concat(
+                        Stream.of(
+                                "java",
+                                "-Xmx512m",
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-Dzookeeper.jmx.log4j.disable=true",
+                                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                                "-cp",
+                                libs + "/*"),
+                        Stream.of(words))
+                .toList();
     }
 
     String tool(String... words) {
@@ -56,7 +78,11 @@ final class EarlierKafka implements AutoCloseable {
 
     void start() {
         for (NodeProcess node : cluster.nodes()) {
-            brokers.add(Background.start(java("kafka.Kafka", node.config().file().toString()), node.config().dir(), Map.of(), node.logFile()));
+            brokers.add(Background.start(
+                    java("kafka.Kafka", node.config().file().toString()),
+                    node.config().dir(),
+                    Map.of(),
+                    node.logFile()));
         }
         Moves.awaitInSync(cluster);
     }

@@ -45,7 +45,9 @@ final class ImportIT {
             Contents.addAccess(first.admin(), true);
             Population.SMALL.settle(first);
             Contents before = Contents.of(first, true);
-            assertTrue(Moves.step("export", first, between.node(1), "--survey").err().contains("is in use"));
+            assertTrue(Moves.step("export", first, between.node(1), "--survey")
+                    .err()
+                    .contains("is in use"));
             Moves.stop(first);
             var files = Moves.files(first);
             Moves.transfer("export", first, between);
@@ -60,17 +62,23 @@ final class ImportIT {
     @Test
     @EnabledIfSystemProperty(named = "it.import", matches = "true")
     void apacheKafkaMovesInAndOutAgain() throws Exception {
-        try (var apache = ApacheKafka.start(Moves.spec("import-apache", 3).with("metadata.log.max.record.bytes.between.snapshots", "20000"));
+        try (var apache = ApacheKafka.start(Moves.spec("import-apache", 3)
+                        .with("metadata.log.max.record.bytes.between.snapshots", "20000"));
                 var ours = Moves.ours(Moves.spec("import-ours", 3));
                 var back = Moves.apache(Moves.spec("import-back", 3).with(ClusterSpec.Quorum.INITIAL))) {
             Contents.addAccess(apache.admin(), true);
             Population.FULL.settle(apache);
-            apache.admin().deleteRecords(Map.of(new TopicPartition("plain-0", 0), RecordsToDelete.beforeOffset(7))).all().get();
+            apache.admin()
+                    .deleteRecords(Map.of(new TopicPartition("plain-0", 0), RecordsToDelete.beforeOffset(7)))
+                    .all()
+                    .get();
             Contents before = Contents.of(apache, true);
             Moves.stop(apache);
             var files = Moves.files(apache);
 
-            ours.nodes().forEach(node -> Moves.step("import", apache, node, "--survey").ok());
+            ours.nodes()
+                    .forEach(node ->
+                            Moves.step("import", apache, node, "--survey").ok());
             killWhileImporting(apache, ours.node(1));
             Moves.transfer("import", apache, ours);
             Moves.start(ours);
@@ -84,7 +92,9 @@ final class ImportIT {
             writeMore(ours, Population.FULL);
             Contents later = Contents.of(ours, true);
             assertEquals(files, Moves.files(apache));
-            ours.nodes().forEach(node -> Moves.step("import", apache, node, "--commit").ok());
+            ours.nodes()
+                    .forEach(node ->
+                            Moves.step("import", apache, node, "--commit").ok());
             Moves.stop(ours);
 
             files = Moves.files(ours);
@@ -101,13 +111,17 @@ final class ImportIT {
     @Test
     @EnabledIfSystemProperty(named = "it.import", matches = "true")
     void killedUnderLoadItLosesNothingAndAnOpenTransactionGoesOn() throws Exception {
-        try (var apache = ApacheKafka.start(Moves.spec("killed-apache", 3).with("broker.session.timeout.ms", "4000").with("broker.heartbeat.interval.ms", "500"));
+        try (var apache = ApacheKafka.start(Moves.spec("killed-apache", 3)
+                        .with("broker.session.timeout.ms", "4000")
+                        .with("broker.heartbeat.interval.ms", "500"));
                 var ours = Moves.ours(Moves.spec("killed-ours", 3));
                 var back = Moves.apache(Moves.spec("killed-back", 3))) {
-            apache.createTopic("busy", 3, 3, Map.of("min.insync.replicas", "2", "unclean.leader.election.enable", "true"));
+            apache.createTopic(
+                    "busy", 3, 3, Map.of("min.insync.replicas", "2", "unclean.leader.election.enable", "true"));
             apache.createTopic("open", 1, 3, Map.of());
             String both = apache.bootstrap() + "," + ours.bootstrap();
-            var open = Population.producer(both, Map.of("transactional.id", "open", "transaction.timeout.ms", "600000"));
+            var open =
+                    Population.producer(both, Map.of("transactional.id", "open", "transaction.timeout.ms", "600000"));
             var busy = Population.producer(both, Map.of("delivery.timeout.ms", "600000", "batch.size", "200"));
             try {
                 open.initTransactions();
@@ -131,9 +145,22 @@ final class ImportIT {
                     RecordMetadata at = sent.get(n).get();
                     acknowledged.add("busy-%d@%d %d=v []".formatted(at.partition(), n / 3, n));
                 }
-                var read = Contents.records(ours, IntStream.range(0, 3).mapToObj(p -> new TopicPartition("busy", p)).toList());
-                assertEquals(acknowledged, read.stream().map(line -> line.replaceFirst(" \\d+ ", " ")).collect(Collectors.toSet()));
-                Await.until("the transaction is whole", Moves.PATIENCE, () -> Contents.records(ours, List.of(new TopicPartition("open", 0))).size() == 2);
+                var read = Contents.records(
+                        ours,
+                        IntStream.range(0, 3)
+                                .mapToObj(p -> new TopicPartition("busy", p))
+                                .toList());
+                assertEquals(
+                        acknowledged,
+                        read.stream()
+                                .map(line -> line.replaceFirst(" \\d+ ", " "))
+                                .collect(Collectors.toSet()));
+                Await.until(
+                        "the transaction is whole",
+                        Moves.PATIENCE,
+                        () -> Contents.records(ours, List.of(new TopicPartition("open", 0)))
+                                        .size()
+                                == 2);
                 assertEquals(files, Moves.files(apache));
             } finally {
                 open.close(Duration.ZERO);
@@ -147,7 +174,8 @@ final class ImportIT {
         }
     }
 
-    private static List<Future<RecordMetadata>> send(KafkaProducer<String, String> producer, List<Future<RecordMetadata>> sent) {
+    private static List<Future<RecordMetadata>> send(
+            KafkaProducer<String, String> producer, List<Future<RecordMetadata>> sent) {
         for (int i = 0; i < 2000; i++) {
             sent.add(producer.send(new ProducerRecord<>("busy", sent.size() % 3, Integer.toString(sent.size()), "v")));
         }
@@ -160,7 +188,8 @@ final class ImportIT {
         line.addFirst(Distribution.underTest().script("kafka-storage.sh").toString());
         Path data = node.config().dataDir();
         for (int entries : List.of(2, 40, 80)) {
-            try (var running = Background.start(line, node.config().dir(), Map.of(), node.config().dir().resolve("import.log"))) {
+            try (var running = Background.start(
+                    line, node.config().dir(), Map.of(), node.config().dir().resolve("import.log"))) {
                 while (running.isAlive() && new NioDisk().list(data).size() < entries) {
                     Thread.sleep(1);
                 }
@@ -175,7 +204,9 @@ final class ImportIT {
 
     /** A producer id that is given out twice would have these taken for duplicates, or refused. */
     static void writeMore(ProcessCluster cluster, Population population) throws Exception {
-        List<TopicPartition> firsts = population.all().stream().map(topic -> new TopicPartition(topic.name(), 0)).toList();
+        List<TopicPartition> firsts = population.all().stream()
+                .map(topic -> new TopicPartition(topic.name(), 0))
+                .toList();
         String key = UUID.randomUUID().toString();
         try (var known = Population.producer(cluster.bootstrap(), Map.of("transactional.id", "population"));
                 var fresh = Population.producer(cluster.bootstrap(), Map.of())) {
@@ -187,6 +218,12 @@ final class ImportIT {
             }
             known.commitTransaction();
         }
-        Await.until("the new records are there", Moves.PATIENCE, () -> Contents.records(cluster, firsts).stream().filter(line -> line.contains(key)).count() == 2L * firsts.size());
+        Await.until(
+                "the new records are there",
+                Moves.PATIENCE,
+                () -> Contents.records(cluster, firsts).stream()
+                                .filter(line -> line.contains(key))
+                                .count()
+                        == 2L * firsts.size());
     }
 }

@@ -38,12 +38,19 @@ final class KraftLogTest {
     private final Path folder;
     private long offset;
 
-    KraftLogTest(@TempDir Path folder) { this.folder = folder; }
+    KraftLogTest(@TempDir Path folder) {
+        this.folder = folder;
+    }
 
     private ByteBuffer batch(int type, Message message) {
-        ByteBuffer value = ByteBuffer.allocate(100).put((byte) 1).put((byte) type).put((byte) 0);
+        ByteBuffer value =
+                ByteBuffer.allocate(100).put((byte) 1).put((byte) type).put((byte) 0);
         message.write(new WireWriter(value), (short) 0);
-        return new BatchBuilder().baseOffset(offset++).leaderEpoch(1).add(0, null, value.flip()).build();
+        return new BatchBuilder()
+                .baseOffset(offset++)
+                .leaderEpoch(1)
+                .add(0, null, value.flip())
+                .build();
     }
 
     private ByteBuffer set(String key) {
@@ -62,23 +69,35 @@ final class KraftLogTest {
     }
 
     private void refuses(String why, ByteBuffer... batches) {
-        String said = String.valueOf(assertThrows(Failure.class, () -> keys(batches)).getMessage());
+        String said =
+                String.valueOf(assertThrows(Failure.class, () -> keys(batches)).getMessage());
         assertTrue(said.contains(why), said);
     }
 
     @Test
     void onlyATransactionThatEndedCounts() throws IOException {
-        assertEquals(List.of("ended"), keys(
-                batch(KraftBeginTransaction.TYPE, BEGIN), set("aborted"), batch(KraftAbortTransaction.TYPE, new KraftAbortTransaction(null)),
-                batch(KraftBeginTransaction.TYPE, BEGIN), set("ended"), batch(KraftEndTransaction.TYPE, new KraftEndTransaction()),
-                batch(KraftBeginTransaction.TYPE, BEGIN), set("open")));
+        assertEquals(
+                List.of("ended"),
+                keys(
+                        batch(KraftBeginTransaction.TYPE, BEGIN),
+                        set("aborted"),
+                        batch(KraftAbortTransaction.TYPE, new KraftAbortTransaction(null)),
+                        batch(KraftBeginTransaction.TYPE, BEGIN),
+                        set("ended"),
+                        batch(KraftEndTransaction.TYPE, new KraftEndTransaction()),
+                        batch(KraftBeginTransaction.TYPE, BEGIN),
+                        set("open")));
     }
 
     @Test
-    void aTornEndIsLeftOut() throws IOException { assertEquals(List.of("a"), keys(set("a"), set("b").limit(65))); }
+    void aTornEndIsLeftOut() throws IOException {
+        assertEquals(List.of("a"), keys(set("a"), set("b").limit(65)));
+    }
 
     @Test
-    void damageInTheMiddleIsRefused() { refuses("damaged at position 0", set("a").putInt(8, 1 << 30), set("b")); }
+    void damageInTheMiddleIsRefused() {
+        refuses("damaged at position 0", set("a").putInt(8, 1 << 30), set("b"));
+    }
 
     @Test
     void soIsAMissingSnapshot() {
@@ -87,13 +106,27 @@ final class KraftLogTest {
     }
 
     @Test
-    void soIsARecordOfALaterRelease() { refuses("unknown type 99", batch(99, BEGIN)); }
+    void soIsARecordOfALaterRelease() {
+        refuses("unknown type 99", batch(99, BEGIN));
+    }
 
     @Test
     void settingsOfGroupsAndTokensComeBackAsTheyWent() throws IOException {
-        var token = DelegationTokenRecord.newBuilder().setOwner("User:a").setRequester("User:b").addRenewers("User:c").setIssuedMs(1).setMaxMs(3).setExpiryMs(2).build();
-        List<MetadataRecord> records = List.of(Records.config(Records.BROKER, "32/a/group", "consumer.session.timeout.ms", "50000"),
-                Records.config(Records.BROKER, "delegation-token/id", "token", Base64.getEncoder().encodeToString(token.toByteArray())));
+        var token = DelegationTokenRecord.newBuilder()
+                .setOwner("User:a")
+                .setRequester("User:b")
+                .addRenewers("User:c")
+                .setIssuedMs(1)
+                .setMaxMs(3)
+                .setExpiryMs(2)
+                .build();
+        List<MetadataRecord> records = List.of(
+                Records.config(Records.BROKER, "32/a/group", "consumer.session.timeout.ms", "50000"),
+                Records.config(
+                        Records.BROKER,
+                        "delegation-token/id",
+                        "token",
+                        Base64.getEncoder().encodeToString(token.toByteArray())));
         KraftSnapshot.write(new NioDisk(), folder, records, null);
         assertEquals(records, read());
     }

@@ -44,7 +44,8 @@ final class LargeImportIT {
     private static void write(ProcessCluster cluster, long records) {
         byte[] value = new byte[RECORD_BYTES];
         new Random(1).nextBytes(value);
-        try (var producer = new KafkaProducer<>(cluster.client(Map.of("batch.size", "260000")), new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (var producer = new KafkaProducer<>(
+                cluster.client(Map.of("batch.size", "260000")), new ByteArraySerializer(), new ByteArraySerializer())) {
             for (long n = 0; n < records; n++) {
                 var _ = producer.send(new ProducerRecord<>("large", (int) (n / 5 % PARTITIONS), null, value));
             }
@@ -55,19 +56,50 @@ final class LargeImportIT {
     private static void measure(ProcessCluster apache, long records) throws Exception {
         try (var ours = Moves.ours(ApacheKafka.spec("large-ours", 1))) {
             // Takes the original out of the page cache.
-            Command.of("find", apache.node(1).config().dataDir().toString(), "-type", "f", "-exec", "dd", "if={}", "iflag=nocache", "count=0", ";").run().ok();
-            Command.Result result = Command.of("time", "-f", "%e s, %M kB resident, %I blocks read", Distribution.underTest().script("kafka-storage.sh").toString(),
-                    "import", "--from", apache.node(1).config().file().toString(), "--config", ours.node(1).config().file().toString())
-                    .environment(Map.of("KAFKA_HEAP_OPTS", "-Xmx32m")).within(Duration.ofSeconds(20)).run();
+            Command.of(
+                            "find",
+                            apache.node(1).config().dataDir().toString(),
+                            "-type",
+                            "f",
+                            "-exec",
+                            "dd",
+                            "if={}",
+                            "iflag=nocache",
+                            "count=0",
+                            ";")
+                    .run()
+                    .ok();
+            Command.Result result = Command.of(
+                            "time",
+                            "-f",
+                            "%e s, %M kB resident, %I blocks read",
+                            Distribution.underTest().script("kafka-storage.sh").toString(),
+                            "import",
+                            "--from",
+                            apache.node(1).config().file().toString(),
+                            "--config",
+                            ours.node(1).config().file().toString())
+                    .environment(Map.of("KAFKA_HEAP_OPTS", "-Xmx32m"))
+                    .within(Duration.ofSeconds(20))
+                    .run();
             System.out.println(result.ok() + result.err());
             Moves.start(ours);
-            try (var consumer = new KafkaConsumer<>(ours.client(Map.of()), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-                var ends = consumer.endOffsets(IntStream.range(0, PARTITIONS).mapToObj(p -> new TopicPartition("large", p)).toList());
-                assertEquals(records, ends.values().stream().mapToLong(end -> end).sum());
+            try (var consumer = new KafkaConsumer<>(
+                    ours.client(Map.of()), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                var ends = consumer.endOffsets(IntStream.range(0, PARTITIONS)
+                        .mapToObj(p -> new TopicPartition("large", p))
+                        .toList());
+                assertEquals(
+                        records, ends.values().stream().mapToLong(end -> end).sum());
                 ends.forEach((partition, end) -> {
                     consumer.assign(List.of(partition));
                     consumer.seek(partition, end / 2);
-                    assertEquals(end / 2, consumer.poll(Moves.PATIENCE).records(partition).getFirst().offset());
+                    assertEquals(
+                            end / 2,
+                            consumer.poll(Moves.PATIENCE)
+                                    .records(partition)
+                                    .getFirst()
+                                    .offset());
                 });
             }
             ours.killAll();

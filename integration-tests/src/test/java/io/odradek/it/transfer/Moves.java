@@ -30,13 +30,17 @@ final class Moves {
 
     /** Two log directories, and ACLs that hinder nobody. */
     static ClusterSpec spec(String name, int nodes) {
-        return ApacheKafka.spec(name, nodes).with("log.dirs", "{dir}/data,{dir}/data2")
-                .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer").with("super.users", "User:ANONYMOUS")
+        return ApacheKafka.spec(name, nodes)
+                .with("log.dirs", "{dir}/data,{dir}/data2")
+                .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .with("super.users", "User:ANONYMOUS")
                 .with("log.cleaner.backoff.ms", "2000");
     }
 
     static ProcessCluster apache(ClusterSpec spec) {
-        return ProcessCluster.laidOut(spec.withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"), ApacheKafka.distribution());
+        return ProcessCluster.laidOut(
+                spec.withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+                ApacheKafka.distribution());
     }
 
     static ProcessCluster ours(ClusterSpec spec) {
@@ -45,18 +49,38 @@ final class Moves {
 
     static void transfer(String verb, ProcessCluster from, ProcessCluster to, String... more) {
         to.nodes().forEach(node -> step(verb, from, node, "--survey").ok());
-        List<String> reports = to.nodes().stream().map(node -> step(verb, from, node, more).ok()).toList();
+        List<String> reports = to.nodes().stream()
+                .map(node -> step(verb, from, node, more).ok())
+                .toList();
         System.out.println(reports.getLast());
-        assertEquals(1, reports.stream().map(report -> report.lines().findFirst()).distinct().count(), "one fingerprint");
+        assertEquals(
+                1,
+                reports.stream()
+                        .map(report -> report.lines().findFirst())
+                        .distinct()
+                        .count(),
+                "one fingerprint");
     }
 
     static Command.Result step(String verb, ProcessCluster from, NodeProcess node, String... more) {
-        return Command.script(Distribution.underTest(), "kafka-storage.sh", arguments(verb, from, node, more).toArray(String[]::new)).run();
+        return Command.script(
+                        Distribution.underTest(),
+                        "kafka-storage.sh",
+                        arguments(verb, from, node, more).toArray(String[]::new))
+                .run();
     }
 
     static List<String> arguments(String verb, ProcessCluster from, NodeProcess node, String... more) {
-        List<String> line = new ArrayList<>(List.of(verb, "--config", node.config().file().toString(), "--inventories", node.config().dir().resolveSibling("inventories").toString()));
-        from.nodes().stream().filter(old -> old.id() == node.id()).forEach(old -> line.addAll(List.of("--from", old.config().file().toString())));
+        List<String> line = new ArrayList<>(List.of(
+                verb,
+                "--config",
+                node.config().file().toString(),
+                "--inventories",
+                node.config().dir().resolveSibling("inventories").toString()));
+        from.nodes().stream()
+                .filter(old -> old.id() == node.id())
+                .forEach(
+                        old -> line.addAll(List.of("--from", old.config().file().toString())));
         line.addAll(List.of(more));
         return line;
     }
@@ -68,9 +92,16 @@ final class Moves {
     }
 
     static void awaitInSync(ProcessCluster cluster) {
-        Await.until("all replicas are in sync", PATIENCE, () -> cluster.admin().describeCluster().nodes().get().size() == cluster.brokers().size()
-                && Contents.topics(cluster.admin()).stream().flatMap(topic -> topic.partitions().stream())
-                .allMatch(partition -> partition.leader() != null && partition.isr().size() == partition.replicas().size()));
+        Await.until(
+                "all replicas are in sync",
+                PATIENCE,
+                () -> cluster.admin().describeCluster().nodes().get().size()
+                                == cluster.brokers().size()
+                        && Contents.topics(cluster.admin()).stream()
+                                .flatMap(topic -> topic.partitions().stream())
+                                .allMatch(partition -> partition.leader() != null
+                                        && partition.isr().size()
+                                                == partition.replicas().size()));
     }
 
     static void stop(ProcessCluster cluster) {
@@ -79,8 +110,22 @@ final class Moves {
     }
 
     static void verify(ProcessCluster source, ProcessCluster target, String... more) {
-        String[] line = Stream.concat(Stream.of("--source-bootstrap-server", source.bootstrap(), "--target-bootstrap-server", target.bootstrap(), "--same-offsets"), Stream.of(more)).toArray(String[]::new);
-        System.out.println(Command.script(Distribution.underTest(), "kafka-verify-mirror.sh", line).within(PATIENCE).run().ok().lines().toList().getLast());
+        String[] line = Stream.concat(
+                        Stream.of(
+                                "--source-bootstrap-server",
+                                source.bootstrap(),
+                                "--target-bootstrap-server",
+                                target.bootstrap(),
+                                "--same-offsets"),
+                        Stream.of(more))
+                .toArray(String[]::new);
+        System.out.println(Command.script(Distribution.underTest(), "kafka-verify-mirror.sh", line)
+                .within(PATIENCE)
+                .run()
+                .ok()
+                .lines()
+                .toList()
+                .getLast());
     }
 
     static Map<Path, String> files(ProcessCluster cluster) throws IOException {
@@ -98,7 +143,9 @@ final class Moves {
             for (Path file : tree.filter(Files::isRegularFile).toList()) {
                 CRC32C sum = new CRC32C();
                 sum.update(Files.readAllBytes(file));
-                files.put(file, Files.size(file) + "/" + sum.getValue() + (dated ? "/" + Files.getLastModifiedTime(file) : ""));
+                files.put(
+                        file,
+                        Files.size(file) + "/" + sum.getValue() + (dated ? "/" + Files.getLastModifiedTime(file) : ""));
             }
         }
         return files;

@@ -33,16 +33,19 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "it.import", matches = "true")
 final class SpoiltImportIT {
 
-    private static final List<String> SPOILT = List.of("lacks-record", "other-value", "other-header", "other-setting", "other-position");
+    private static final List<String> SPOILT =
+            List.of("lacks-record", "other-value", "other-header", "other-setting", "other-position");
 
     @Test
     void eachOfFivePlantedDifferencesIsFound() throws Exception {
-        try (var apache = ApacheKafka.start("spoilt-apache", 1); var ours = Moves.ours(ApacheKafka.spec("spoilt-ours", 1))) {
+        try (var apache = ApacheKafka.start("spoilt-apache", 1);
+                var ours = Moves.ours(ApacheKafka.spec("spoilt-ours", 1))) {
             try (var producer = Population.producer(apache.bootstrap(), Map.of("enable.idempotence", "false"))) {
                 for (String topic : SPOILT) {
                     apache.createTopic(topic, 1, 1, Map.of());
                     for (int n = 0; n < 3; n++) {
-                        producer.send(new ProducerRecord<>(topic, "key", "value " + n)).get();
+                        producer.send(new ProducerRecord<>(topic, "key", "value " + n))
+                                .get();
                     }
                 }
             }
@@ -50,33 +53,58 @@ final class SpoiltImportIT {
             Moves.stop(apache);
             Moves.transfer("import", apache, ours, "--copy");
             spoil(ours, "lacks-record", _ -> List.of());
-            spoil(ours, "other-value", was -> List.of(new LogRecord(1, was.timestamp(), was.key(), StoppedBroker.text("value X"), List.of())));
-            spoil(ours, "other-header", was -> List.of(new LogRecord(1, was.timestamp(), was.key(), was.value(), List.of(new LogRecord.Header("h", null)))));
+            spoil(
+                    ours,
+                    "other-value",
+                    was -> List.of(
+                            new LogRecord(1, was.timestamp(), was.key(), StoppedBroker.text("value X"), List.of())));
+            spoil(
+                    ours,
+                    "other-header",
+                    was -> List.of(new LogRecord(
+                            1, was.timestamp(), was.key(), was.value(), List.of(new LogRecord.Header("h", null)))));
             Moves.start(apache);
             Moves.start(ours);
             commit(ours, 2);
-            ours.admin().incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "other-setting"),
-                    List.of(new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET)))).all().get();
+            ours.admin()
+                    .incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.TOPIC, "other-setting"),
+                            List.of(new AlterConfigOp(
+                                    new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
 
-            var result = Mirror.of(apache, ours).verify("--same-offsets", "--json");
+            var result = Mirror.of(apache, ours).verify("--same-offsets");
             assertEquals(2, result.status(), result::toString);
             System.out.println(result.out());
+            String differences = result.out().substring(result.out().indexOf("Differences:"));
+            assertEquals(SPOILT, SPOILT.stream().filter(differences::contains).toList());
         }
     }
 
     private static void commit(ProcessCluster cluster, long offset) throws Exception {
-        cluster.admin().alterConsumerGroupOffsets("readers", Map.of(new TopicPartition("other-position", 0), new OffsetAndMetadata(offset))).all().get();
+        cluster.admin()
+                .alterConsumerGroupOffsets(
+                        "readers", Map.of(new TopicPartition("other-position", 0), new OffsetAndMetadata(offset)))
+                .all()
+                .get();
     }
 
     /** Exchanges the second record. */
-    private static void spoil(ProcessCluster cluster, String topic, Function<LogRecord, List<LogRecord>> change) throws IOException {
+    private static void spoil(ProcessCluster cluster, String topic, Function<LogRecord, List<LogRecord>> change)
+            throws IOException {
         Path segment = SegmentFiles.of(cluster.node(1).config().dataDir().resolve(topic + "-0"), 0, SegmentFiles.LOG);
         BatchCursor batches = new BatchCursor(ByteBuffer.wrap(Files.readAllBytes(segment)));
-        try (FileChannel out = FileChannel.open(segment, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+        try (FileChannel out =
+                FileChannel.open(segment, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             while (batches.next()) {
                 LogRecord was = new RecordIterator(batches.view(), 1 << 20).next();
                 for (LogRecord now : was.offset() == 1 ? change.apply(was) : List.of(was)) {
-                    out.write(new BatchBuilder().baseOffset(now.offset()).leaderEpoch(batches.view().leaderEpoch()).add(now.timestamp(), now.key(), now.value(), now.headers()).build());
+                    out.write(new BatchBuilder()
+                            .baseOffset(now.offset())
+                            .leaderEpoch(batches.view().leaderEpoch())
+                            .add(now.timestamp(), now.key(), now.value(), now.headers())
+                            .build());
                 }
             }
         }

@@ -38,7 +38,9 @@ record StoppedBroker(Path home, int id) {
     static StoppedBroker in(Path root, int id) throws IOException {
         StoppedBroker broker = new StoppedBroker(root.resolve("node-" + id), id);
         for (String name : List.of("a", "b")) {
-            Files.writeString(Files.createDirectories(broker.old().resolve(name)).resolve("meta.properties"), "version=0\ncluster.id=old\nbroker.id=" + id);
+            Files.writeString(
+                    Files.createDirectories(broker.old().resolve(name)).resolve("meta.properties"),
+                    "version=0\ncluster.id=old\nbroker.id=" + id);
         }
         Files.writeString(broker.from(), "log.dirs=%s/a, %<s/b".formatted(broker.old()));
         broker.becomes(broker.fresh());
@@ -55,16 +57,28 @@ record StoppedBroker(Path home, int id) {
                 """.formatted(id, fresh));
     }
 
-    Path old() { return home.resolve("old"); }
+    Path old() {
+        return home.resolve("old");
+    }
 
-    Path fresh() { return home.resolve("new"); }
+    Path fresh() {
+        return home.resolve("new");
+    }
 
-    Path from() { return home.resolve("old.properties"); }
+    Path from() {
+        return home.resolve("old.properties");
+    }
 
-    Path config() { return home.resolve("new.properties"); }
+    Path config() {
+        return home.resolve("new.properties");
+    }
 
     static ByteBuffer batch(long offset, int epoch, String value) {
-        return new BatchBuilder().baseOffset(offset).leaderEpoch(epoch).add(1000 + offset, text(value), text(value)).build();
+        return new BatchBuilder()
+                .baseOffset(offset)
+                .leaderEpoch(epoch)
+                .add(1000 + offset, text(value), text(value))
+                .build();
     }
 
     static ByteBuffer text(String value) {
@@ -74,7 +88,13 @@ record StoppedBroker(Path home, int id) {
     /** Of format 0. */
     static ByteBuffer message(long offset, String value) {
         ByteBuffer bytes = ByteBuffer.allocate(26 + value.length());
-        bytes.putLong(offset).putInt(bytes.limit() - 12).putInt(0).putShort((short) 0).putInt(-1).putInt(value.length()).put(text(value));
+        bytes.putLong(offset)
+                .putInt(bytes.limit() - 12)
+                .putInt(0)
+                .putShort((short) 0)
+                .putInt(-1)
+                .putInt(value.length())
+                .put(text(value));
         CRC32 sum = new CRC32();
         sum.update(bytes.array(), 16, bytes.limit() - 16);
         return bytes.putInt(12, (int) sum.getValue()).flip();
@@ -102,8 +122,16 @@ record StoppedBroker(Path home, int id) {
     String run(String... more) {
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said);
-        return Launcher.run(new StorageCommand(), out, out,
-                Stream.concat(Stream.of("import", "--from", from().toString(), "--config", config().toString()), Stream.of(more)).toArray(String[]::new)) + " " + said;
+        return Launcher.run(
+                        new StorageCommand(),
+                        out,
+                        out,
+                        Stream.concat(
+                                        Stream.of(
+                                                "import", "--from", from().toString(), "--config", config().toString()),
+                                        Stream.of(more))
+                                .toArray(String[]::new))
+                + " " + said;
     }
 
     /** As by a broker that has lost all its checkpoints. */
@@ -115,11 +143,15 @@ record StoppedBroker(Path home, int id) {
     String imported(String folder) throws IOException {
         PartitionLog log = open(folder);
         List<String> records = new ArrayList<>();
-        for (long at = log.logStartOffset(); log.read(at, 1, Long.MAX_VALUE, true) instanceof LogSlice slice; at = slice.nextOffset()) {
+        for (long at = log.logStartOffset();
+                log.read(at, 1, Long.MAX_VALUE, true) instanceof LogSlice slice;
+                at = slice.nextOffset()) {
             try (slice) {
                 ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
                 slice.copyTo(bytes);
-                new RecordIterator(new RecordBatchView().wrap(bytes, 0), 1 << 20).forEachRemaining(record -> records.add(record.offset() + StandardCharsets.UTF_8.decode(record.value()).toString()));
+                new RecordIterator(new RecordBatchView().wrap(bytes, 0), 1 << 20)
+                        .forEachRemaining(record -> records.add(record.offset()
+                                + StandardCharsets.UTF_8.decode(record.value()).toString()));
             }
         }
         log.close(false);

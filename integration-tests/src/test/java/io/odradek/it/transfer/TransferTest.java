@@ -64,11 +64,16 @@ final class TransferTest {
     }
 
     private List<MetadataRecord> metadata() throws IOException {
-        return MetadataBatch.parseFrom(TransferFiles.read(new NioDisk(), one.fresh().resolve("a/initial-metadata")).orElseThrow()).getRecordsList();
+        return MetadataBatch.parseFrom(
+                        TransferFiles.read(new NioDisk(), one.fresh().resolve("a/initial-metadata"))
+                                .orElseThrow())
+                .getRecordsList();
     }
 
     private List<Integer> eligible() throws IOException {
-        return metadata().stream().flatMap(record -> record.getPartition().getEligibleLeaderReplicasList().stream()).toList();
+        return metadata().stream()
+                .flatMap(record -> record.getPartition().getEligibleLeaderReplicasList().stream())
+                .toList();
     }
 
     @Test
@@ -106,9 +111,13 @@ final class TransferTest {
 
         PartitionLog log = one.open(T);
         FlushTask flush = log.beginCheckpoint();
-flush.run();
-log.completeFlush(flush);
-Cleaning cleaning = log.beginCleaning((CleanPlan.Clean) log.planCleaning(CleanRules.DEFAULT, 20, 9000), CleanRules.DEFAULT, new OffsetMap(4096, 0.9, 100), 9000);
+        flush.run();
+        log.completeFlush(flush);
+        Cleaning cleaning = log.beginCleaning(
+                (CleanPlan.Clean) log.planCleaning(CleanRules.DEFAULT, 20, 9000),
+                CleanRules.DEFAULT,
+                new OffsetMap(4096, 0.9, 100),
+                9000);
         for (CleaningStep step = cleaning.next(); step != null; step = cleaning.next()) {
             step.run();
             cleaning.done(step);
@@ -125,7 +134,13 @@ Cleaning cleaning = log.beginCleaning((CleanPlan.Clean) log.planCleaning(CleanRu
         StoppedBroker two = StoppedBroker.in(root, 2);
         StoppedBroker three = StoppedBroker.in(root, 3);
         one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "x"), batch(2, 0, "y"), batch(3, 0, "z"));
-        two.append(T, 0, batch(0, 0, "a"), batch(1, 1, "b"), batch(2, 1, "c"), batch(3, 1, "torn").limit(65));
+        two.append(
+                T,
+                0,
+                batch(0, 0, "a"),
+                batch(1, 1, "b"),
+                batch(2, 1, "c"),
+                batch(3, 1, "torn").limit(65));
         // A power cut took the end of its first segment, and left the second.
         three.append(T, 0, batch(0, 0, "a"));
         three.append(T, 2, batch(2, 1, "c"));
@@ -147,7 +162,9 @@ Cleaning cleaning = log.beginCleaning((CleanPlan.Clean) log.planCleaning(CleanRu
         importAll(one, two);
         assertEquals(List.of("0a", "0a 1b"), List.of(one.imported(T), two.imported(T)));
         assertEquals(List.of(2), eligible());
-        assertEquals(FileTime.fromMillis(5000), Files.getLastModifiedTime(two.fresh().resolve(two.old().relativize(segment))));
+        assertEquals(
+                FileTime.fromMillis(5000),
+                Files.getLastModifiedTime(two.fresh().resolve(two.old().relativize(segment))));
     }
 
     @Test
@@ -182,23 +199,32 @@ Cleaning cleaning = log.beginCleaning((CleanPlan.Clean) log.planCleaning(CleanRu
                 SCRAM credential configs for user-principal 'anna' are SCRAM-SHA-256=iterations=4096, SCRAM-SHA-512=iterations=8192
                 """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
         var before = Moves.files(root, true);
-        says(one.run("--described=" + saved, "--dry-run"), 0, "cleanup.policy=compact,delete,message.timestamp.after.max.ms=5,message.timestamp.before.max.ms=5",
-                "ACLs: 1, quotas: 2, SCRAM credentials: 0", "message.format.version of topic t: there is no such", "SCRAM user anna", "gone-0.0123-delete");
+        says(
+                one.run("--described=" + saved, "--dry-run"),
+                0,
+                "cleanup.policy=compact,delete,message.timestamp.after.max.ms=5,message.timestamp.before.max.ms=5",
+                "ACLs: 1, quotas: 2, SCRAM credentials: 0",
+                "message.format.version of topic t: there is no such",
+                "SCRAM user anna",
+                "gone-0.0123-delete");
         assertEquals(before, Moves.files(root, true));
 
         one.append("b/t-1", 0, batch(0, 0, "a"));
         says(one.run("--described=" + saved), 1, "t-1: node 1 has more");
-        says(one.run("--described=" + Files.writeString(saved, "\nError while executing topic command")), 1, "saved, line 2");
+        says(
+                one.run("--described=" + Files.writeString(saved, "\nError while executing topic command")),
+                1,
+                "saved, line 2");
     }
 
     @Test
-void whatTheOldServerPropertiesPromisedIsNotDroppedSilently() throws IOException {
-Files.writeString(one.from(), "\nmin.insync.replicas=2\nlog.retention.hours=-1", StandardOpenOption.APPEND);
-says(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");
-assertTrue(metadata().contains(Records.config(Records.BROKER, "", "min.insync.replicas", "2")));
-}
+    void whatTheOldServerPropertiesPromisedIsNotDroppedSilently() throws IOException {
+        Files.writeString(one.from(), "\nmin.insync.replicas=2\nlog.retention.hours=-1", StandardOpenOption.APPEND);
+        says(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");
+        assertTrue(metadata().contains(Records.config(Records.BROKER, "", "min.insync.replicas", "2")));
+    }
 
-@Test
+    @Test
     void mistakesAreNamed() throws IOException {
         one.append(T, 0, batch(0, 0, "a"));
         says(one.run(), 1, "--described", "--nodes");
@@ -242,7 +268,17 @@ assertTrue(metadata().contains(Records.config(Records.BROKER, "", "min.insync.re
 
     private Transfer transfer(Disk disk) {
         List<Path> fresh = List.of(one.fresh().resolve("a"), one.fresh().resolve("b"));
-        return new Transfer(disk, new NewNode(one.config(), 1, true, fresh, fresh.getFirst(), new NewNode.Controller("CONTROLLER", "127.0.0.1", 9091, true), false), new PrintWriter(new StringWriter()));
+        return new Transfer(
+                disk,
+                new NewNode(
+                        one.config(),
+                        1,
+                        true,
+                        fresh,
+                        fresh.getFirst(),
+                        new NewNode.Controller("CONTROLLER", "127.0.0.1", 9091, true),
+                        false),
+                new PrintWriter(new StringWriter()));
     }
 
     private void importOn(Disk disk) throws Exception {

@@ -47,9 +47,11 @@ public final class ApacheDirectory {
      */
     public static Optional<String> refusal(Disk disk, Path directory) throws IOException {
         if (TransferFiles.isInterrupted(disk, directory)) {
-return Optional.of("The directory %s was left by a kafka-storage.sh import or export that did not come to its end: run that command again.".formatted(directory));
-}
-Path file = MetaProperties.fileIn(directory);
+            return Optional.of(
+                    "The directory %s was left by a kafka-storage.sh import or export that did not come to its end: run that command again."
+                            .formatted(directory));
+        }
+        Path file = MetaProperties.fileIn(directory);
         boolean formatted = disk.exists(file);
         if (formatted && ZOOKEEPER_ERA.matcher(SmallFile.read(disk, file)).find()) {
             return Optional.of(ofZooKeeperEra(directory));
@@ -79,7 +81,7 @@ Path file = MetaProperties.fileIn(directory);
                         + " Start this node on a new, empty directory (log.dirs, metadata.log.dir), and copy the topics from"
                         + " the old cluster while Apache Kafka still runs it: with a consumer and a producer, or with"
                         + " MirrorMaker 2, connect-mirror-maker.sh. Or take the stopped cluster over as it is:"
-+ " kafka-storage.sh import.")
+                        + " kafka-storage.sh import.")
                 .formatted(directory, whose);
     }
 

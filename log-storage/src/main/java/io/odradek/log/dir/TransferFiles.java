@@ -33,14 +33,19 @@ public final class TransferFiles {
     /** Replaces {@code file} durably by {@code content} and its checksum. */
     public static void write(Disk disk, Path file, byte[] content) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + content.length);
-        WholeFile.replace(disk, file, bytes.putInt(checksum(ByteBuffer.wrap(content))).put(content).flip());
+        WholeFile.replace(
+                disk,
+                file,
+                bytes.putInt(checksum(ByteBuffer.wrap(content))).put(content).flip());
     }
 
     /** What {@link #write} was given; empty if there is no such file. */
     public static Optional<ByteBuffer> read(Disk disk, Path file) throws IOException {
         ByteBuffer bytes = WholeFile.read(disk, file, BYTES_MAX).orElse(null);
         if (bytes != null && (bytes.remaining() <= Integer.BYTES || bytes.getInt() != checksum(bytes.duplicate()))) {
-            throw new IOException(file + " is damaged: its checksum does not fit. Copy it again, as a binary file, or repeat the step that wrote it.");
+            throw new IOException(
+                    file
+                            + " is damaged: its checksum does not fit. Copy it again, as a binary file, or repeat the step that wrote it.");
         }
         return Optional.ofNullable(bytes);
     }

@@ -92,7 +92,10 @@ public final class LinkedDisk extends WrappedDisk {
     private long length(Path path) throws IOException {
         Optional<ByteBuffer> pin = WholeFile.read(real, pinOf(path), PIN_BYTES_MAX);
         try {
-            return pin.isEmpty() ? Long.MAX_VALUE : Long.parseLong(StandardCharsets.UTF_8.decode(pin.get()).toString().strip());
+            return pin.isEmpty()
+                    ? Long.MAX_VALUE
+                    : Long.parseLong(
+                            StandardCharsets.UTF_8.decode(pin.get()).toString().strip());
         } catch (NumberFormatException e) {
             throw new BlockedPathException(pinOf(path), "it should hold the length of its segment, in bytes", e);
         }

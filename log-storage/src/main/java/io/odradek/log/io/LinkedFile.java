@@ -75,7 +75,8 @@ final class LinkedFile implements DiskFile {
         }
         int limit = dst.limit();
         try {
-            return shared.read(dst.limit(dst.position() + (int) Math.min(dst.remaining(), length - position)), position);
+            return shared.read(
+                    dst.limit(dst.position() + (int) Math.min(dst.remaining(), length - position)), position);
         } finally {
             dst.limit(limit);
         }

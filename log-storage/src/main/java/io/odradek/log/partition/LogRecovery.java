@@ -44,7 +44,7 @@ final class LogRecovery {
     private final Set<Long> indexed = new HashSet<>();
     private final List<Segment> scanned = new ArrayList<>();
     private @Nullable Segment loose;
-private long importedTo = -1;
+    private long importedTo = -1;
 
     /** The topic of a log that begins. */
     private @Nullable UUID newOwner;
@@ -155,7 +155,7 @@ private long importedTo = -1;
             SegmentFiles.offset(file, SegmentFiles.LOG).ifPresent(bases::add);
             SegmentFiles.offset(file, SegmentFiles.OFFSET_INDEX).ifPresent(offsetIndexes::add);
             SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(parts.snapshots::found);
-importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo);
+            importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo);
             if (file.endsWith(Truncation.MARK)) {
                 parts.truncation.found();
             }
@@ -301,7 +301,7 @@ importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo)
                 break;
             }
             boolean joins = next == segment.nextOffset() || (next > segment.nextOffset() && next <= importedTo);
-if (damage != null || !joins) {
+            if (damage != null || !joins) {
                 LOG.warn(
                         "{}: removing what follows offset {}: the bytes before it were lost",
                         directory,

@@ -31,7 +31,8 @@ final class LinkedDiskTest {
 
     @Test
     void allWhoHaveItOpenMoveToTheCopy() throws IOException {
-        try (DiskFile first = disk.open(linked, Disk.Mode.READ_WRITE); DiskFile second = disk.open(linked, Disk.Mode.READ_WRITE)) {
+        try (DiskFile first = disk.open(linked, Disk.Mode.READ_WRITE);
+                DiskFile second = disk.open(linked, Disk.Mode.READ_WRITE)) {
             assertEquals("abcd", text(second));
             first.write(StandardCharsets.UTF_8.encode("X"), 1);
             second.write(StandardCharsets.UTF_8.encode("Y"), 4);

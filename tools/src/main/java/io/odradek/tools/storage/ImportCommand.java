@@ -16,10 +16,17 @@ final class ImportCommand extends Tool {
     @Mixin
     private final TransferOptions transfer = new TransferOptions();
 
-    @Option(names = "--described", paramLabel = "<file>", description = "For ZooKeeper: the saved output of kafka-topics.sh --describe, kafka-configs.sh --describe or kafka-acls.sh --list; may be given several times.")
+    @Option(
+            names = "--described",
+            paramLabel = "<file>",
+            description =
+                    "For ZooKeeper: the saved output of kafka-topics.sh --describe, kafka-configs.sh --describe or kafka-acls.sh --list; may be given several times.")
     private final List<Path> described = new ArrayList<>();
 
-    @Option(names = {"-t", "--cluster-id"}, paramLabel = "<uuid>", description = "For old brokers whose meta.properties do not name their cluster.")
+    @Option(
+            names = {"-t", "--cluster-id"},
+            paramLabel = "<uuid>",
+            description = "For old brokers whose meta.properties do not name their cluster.")
     private @Nullable String clusterId;
 
     @Override

@@ -10,7 +10,9 @@ import picocli.CommandLine.Command;
         description = "Makes ids; formats, imports and exports a node's log directories.",
         subcommands = {
             InfoCommand.class,
-            FormatCommand.class, ImportCommand.class, ExportCommand.class,
+            FormatCommand.class,
+            ImportCommand.class,
+            ExportCommand.class,
             VersionMappingCommand.class,
             FeatureDependenciesCommand.class,
             RandomUuidCommand.class
@@ -23,6 +25,7 @@ public final class StorageCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Say what to do: info, format, import, export, version-mapping, feature-dependencies or random-uuid");
+        throw usage(
+                "Say what to do: info, format, import, export, version-mapping, feature-dependencies or random-uuid");
     }
 }

@@ -23,14 +23,25 @@ import picocli.CommandLine.Option;
 /** The command line that import and export have in common. */
 final class TransferOptions {
 
-    @Option(names = {"-c", "--config"}, required = true, paramLabel = "<server.properties>", description = "The configuration that the node is going to have; its directories are new.")
+    @Option(
+            names = {"-c", "--config"},
+            required = true,
+            paramLabel = "<server.properties>",
+            description = "The configuration that the node is going to have; its directories are new.")
     @SuppressWarnings("NullAway.Init") // Required.
     private Path config;
 
-    @Option(names = "--from", paramLabel = "<server.properties>", description = "The configuration that it had. Left out for a node that is new.")
+    @Option(
+            names = "--from",
+            paramLabel = "<server.properties>",
+            description = "The configuration that it had. Left out for a node that is new.")
     private @Nullable Path from;
 
-    @Option(names = "--inventories", paramLabel = "<folder>", description = "Where --survey writes, and where the inventories of all nodes are read. A single node needs none.")
+    @Option(
+            names = "--inventories",
+            paramLabel = "<folder>",
+            description =
+                    "Where --survey writes, and where the inventories of all nodes are read. A single node needs none.")
     private @Nullable Path inventories;
 
     @Option(names = "--survey", description = "First step: write this node's inventory, for all other nodes.")
@@ -42,7 +53,12 @@ final class TransferOptions {
     @Option(names = "--commit", description = "Last step, once the new cluster has proved itself: delete the original.")
     private boolean commit;
 
-    @Option(names = "--nodes", split = "\\s*,\\s*", splitSynopsisLabel = ",", paramLabel = "<id>", description = "The nodes whose inventories must be there; else all that the metadata names.")
+    @Option(
+            names = "--nodes",
+            split = "\\s*,\\s*",
+            splitSynopsisLabel = ",",
+            paramLabel = "<id>",
+            description = "The nodes whose inventories must be there; else all that the metadata names.")
     private final List<Integer> nodes = new ArrayList<>();
 
     @Option(names = "--copy", description = "Copy segments instead of linking them, as to another file system.")
@@ -51,7 +67,8 @@ final class TransferOptions {
     @Option(names = "--accept-loss", description = "Go on although acknowledged records may be lost.")
     private boolean acceptLoss;
 
-    void run(boolean toApache, List<Path> described, @Nullable String clusterId, PrintWriter out) throws InterruptedException {
+    void run(boolean toApache, List<Path> described, @Nullable String clusterId, PrintWriter out)
+            throws InterruptedException {
         if (Stream.of(survey, dryRun, commit).filter(given -> given).count() > 1) {
             throw new Failure("--survey, --dry-run and --commit are steps of their own: give one at a time.");
         }
@@ -67,27 +84,46 @@ final class TransferOptions {
                 throw new Failure("--survey needs --inventories, the folder to write to.");
             }
         } catch (IOException | ExecutionException e) {
-            throw new Failure(switch (Launcher.cause(e)) {
-                case AccessDeniedException denied -> "User %s has no permission for %s: run this as the owner of the node's files.".formatted(System.getProperty("user.name"), denied.getFile());
-                case FileSystemException failed when failed.getReason() == null -> "%s cannot be used (%s): check that path, and run this again.".formatted(failed.getFile(), failed.getClass().getSimpleName());
-                case Throwable other -> Launcher.sentence(other);
-            }, e);
+            throw new Failure(
+                    switch (Launcher.cause(e)) {
+                        case AccessDeniedException denied ->
+                            "User %s has no permission for %s: run this as the owner of the node's files."
+                                    .formatted(System.getProperty("user.name"), denied.getFile());
+                        case FileSystemException failed
+                        when failed.getReason() == null ->
+                            "%s cannot be used (%s): check that path, and run this again."
+                                    .formatted(
+                                            failed.getFile(), failed.getClass().getSimpleName());
+                        case Throwable other -> Launcher.sentence(other);
+                    },
+                    e);
         }
     }
 
     private Set<Transfer.Option> options() {
-        return Arrays.stream(Transfer.Option.values()).filter(option -> switch (option) {
-            case DRY_RUN -> dryRun;
-            case COPY -> copy;
-            case ACCEPT_LOSS -> acceptLoss;
-        }).collect(Collectors.toSet());
+        return Arrays.stream(Transfer.Option.values())
+                .filter(option -> switch (option) {
+                    case DRY_RUN -> dryRun;
+                    case COPY -> copy;
+                    case ACCEPT_LOSS -> acceptLoss;
+                })
+                .collect(Collectors.toSet());
     }
 
     private NewNode node(boolean apache) {
         NodeSettings settings = NodeSettings.load(config);
         NewNode.Controller controller = settings.controllerEndpoint()
-                .map(at -> new NewNode.Controller(settings.controllerListener(), at.host(), at.port(), !settings.staticVoters())).orElse(null);
-        List<Path> logDirs = settings.isBroker() || !apache ? settings.dataDirectories() : List.of();
-        return new NewNode(config, settings.nodeId(), settings.isBroker(), logDirs, settings.metadataDirectory(), controller, apache);
+                .map(at -> new NewNode.Controller(
+                        settings.controllerListener(), at.host(), at.port(), !settings.staticVoters()))
+                .orElse(null);
+
+        return new NewNode(
+                config,
+                settings.nodeId(),
+                settings.isBroker(),
+                settings.dataDirectories(),
+                settings.metadataDirectory(),
+                controller,
+                apache);
     }
 }

@@ -30,18 +30,32 @@ import java.util.stream.Collectors;
 record Commit(Disk disk, NewNode node, PrintWriter out) {
 
     private static final String GIVEN_UP = "meta.properties.committed";
-    private static final List<String> BOOKKEEPING = List.of(OldNode.METADATA_LOG, CheckpointFile.RECOVERY_POINTS, CheckpointFile.HIGH_WATERMARKS,
-            CheckpointFile.CLEANED_OFFSETS, CheckpointFile.LOG_START_OFFSETS, Survey.CLEAN_SHUTDOWN, DirectoryLock.FILE_NAME, TransferFiles.RECEIPT,
-            TransferFiles.INITIAL_METADATA, InitialVoters.FILE_NAME, "bootstrap.checkpoint", ".served-offset", ".metadata-log-begun");
+    private static final List<String> BOOKKEEPING = List.of(
+            OldNode.METADATA_LOG,
+            CheckpointFile.RECOVERY_POINTS,
+            CheckpointFile.HIGH_WATERMARKS,
+            CheckpointFile.CLEANED_OFFSETS,
+            CheckpointFile.LOG_START_OFFSETS,
+            Survey.CLEAN_SHUTDOWN,
+            DirectoryLock.FILE_NAME,
+            TransferFiles.RECEIPT,
+            TransferFiles.INITIAL_METADATA,
+            InitialVoters.FILE_NAME,
+            "bootstrap.checkpoint",
+            ".served-offset",
+            ".metadata-log-begun");
 
     /** Coordinators write here as soon as the original runs, be it only to be compared. */
-    private static final Set<String> INTERNAL = Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+    private static final Set<String> INTERNAL =
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
     void run(boolean acceptLoss) throws IOException {
         NewDirectories directories = new NewDirectories(disk, node);
         for (Path directory : node.directories()) {
             if (directories.receipt(directory).isEmpty() || !disk.exists(MetaProperties.fileIn(directory))) {
-                throw new Failure("%s holds no finished %s: run it without --commit first, start the cluster and check it.".formatted(directory, node.verb()));
+                throw new Failure(
+                        "%s holds no finished %s: run it without --commit first, start the cluster and check it."
+                                .formatted(directory, node.verb()));
             }
         }
         Path first = node.directories().getFirst();
@@ -51,9 +65,13 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
             return;
         }
         if ((receipt.getTaken().getOrigin() == Origin.ODRADEK) != node.apache()) {
-            throw new Failure("%s was not filled by an %s: --config names the node that stays.".formatted(first, node.verb()));
+            throw new Failure(
+                    "%s was not filled by an %s: --config names the node that stays.".formatted(first, node.verb()));
         }
-        OldNode old = new OldNode(receipt.getLogDirsList().stream().map(Path::of).toList(), Path.of(receipt.getMetadataDir()), new Properties());
+        OldNode old = new OldNode(
+                receipt.getLogDirsList().stream().map(Path::of).toList(),
+                Path.of(receipt.getMetadataDir()),
+                new Properties());
         if (!receipt.getCommitted()) {
             // The new directories may have been moved to where the old ones were.
             directories.requireApartFrom(old);
@@ -64,7 +82,10 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
                 }
                 delete(old, receipt.getTaken());
             }
-            TransferFiles.write(disk, first.resolve(TransferFiles.RECEIPT), receipt.toBuilder().setCommitted(true).build().toByteArray());
+            TransferFiles.write(
+                    disk,
+                    first.resolve(TransferFiles.RECEIPT),
+                    receipt.toBuilder().setCommitted(true).build().toByteArray());
         }
         for (Path directory : old.directories()) {
             disk.delete(directory.resolve(GIVEN_UP));
@@ -76,14 +97,20 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
     private void requireUnchanged(OldNode old, Inventory taken, boolean acceptLoss) throws IOException {
         Inventory.Builder now = new Survey(disk, old, new Findings()).logs(node);
         if (!now.getClusterId().equals(taken.getClusterId())) {
-            throw new Failure("%s belong to another cluster now, %s: there is nothing to commit.".formatted(old.directories(), now.getClusterId()));
+            throw new Failure("%s belong to another cluster now, %s: there is nothing to commit."
+                    .formatted(old.directories(), now.getClusterId()));
         }
-        Map<Partition, StoredReplica> before = taken.getReplicasList().stream().collect(Collectors.toMap(ClusterPlan::name, replica -> replica));
+        Map<Partition, StoredReplica> before =
+                taken.getReplicasList().stream().collect(Collectors.toMap(ClusterPlan::name, replica -> replica));
         for (StoredReplica replica : now.getReplicasList()) {
             StoredReplica then = before.getOrDefault(ClusterPlan.name(replica), replica);
-            boolean written = replica.getEndOffset() > then.getEndOffset() || (then.hasTopicId() && !then.getTopicId().equals(replica.getTopicId()));
+            boolean written = replica.getEndOffset() > then.getEndOffset()
+                    || (then.hasTopicId() && !then.getTopicId().equals(replica.getTopicId()));
             if (written && !acceptLoss && !INTERNAL.contains(replica.getTopic())) {
-                throw new Failure("%s was written to after the %s (it ended at offset %d, and now at %d). Nothing was deleted: copy those records, or give them up with --accept-loss.".formatted(old.folder(replica), node.verb(), then.getEndOffset(), replica.getEndOffset()));
+                throw new Failure(
+                        "%s was written to after the %s (it ended at offset %d, and now at %d). Nothing was deleted: copy those records, or give them up with --accept-loss."
+                                .formatted(
+                                        old.folder(replica), node.verb(), then.getEndOffset(), replica.getEndOffset()));
             }
         }
     }

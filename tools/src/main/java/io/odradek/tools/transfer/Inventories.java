@@ -26,8 +26,10 @@ record Inventories(SortedMap<Integer, Inventory> nodes) {
 
     private static final String SUFFIX = ".inventory";
 
-private static final Comparator<Inventory> BY_METADATA = Comparator.comparing(Inventory::getMetadata,
-Comparator.comparingInt(StoredMetadata::getEpoch).thenComparingLong(StoredMetadata::getEndOffset)).thenComparingInt(Inventory::getNodeId);
+    private static final Comparator<Inventory> BY_METADATA = Comparator.comparing(
+                    Inventory::getMetadata,
+                    Comparator.comparingInt(StoredMetadata::getEpoch).thenComparingLong(StoredMetadata::getEndOffset))
+            .thenComparingInt(Inventory::getNodeId);
 
     /** For its owner's eyes: it has the users' credentials. */
     static Path write(Disk disk, Path folder, Inventory own) throws IOException {
@@ -46,66 +48,106 @@ Comparator.comparingInt(StoredMetadata::getEpoch).thenComparingLong(StoredMetada
             return new Inventories(new TreeMap<>(Map.of(own.getNodeId(), own)));
         }
         SortedMap<Integer, Inventory> nodes = new TreeMap<>();
-boolean current = false;
+        boolean current = false;
         for (Path file : disk.list(folder)) {
             if (file.toString().endsWith(SUFFIX)) {
-                Inventory node = Inventory.parseFrom(TransferFiles.read(disk, file).orElseThrow());
+                Inventory node =
+                        Inventory.parseFrom(TransferFiles.read(disk, file).orElseThrow());
                 if (nodes.put(node.getNodeId(), node) != null) {
-                    throw new Failure("%s has two inventories of node %d: keep the newer.".formatted(folder, node.getNodeId()));
+                    throw new Failure(
+                            "%s has two inventories of node %d: keep the newer.".formatted(folder, node.getNodeId()));
                 }
-current |= node.equals(own);
-keepNewestRecords(nodes);
+                current |= node.equals(own);
+                keepNewestRecords(nodes);
             }
         }
         if (!current) {
-            throw new Failure("%s has no inventory of node %d as it is now: with all nodes stopped, run --survey on each, and bring each the inventories of all.".formatted(folder, own.getNodeId()));
+            throw new Failure(
+                    "%s has no inventory of node %d as it is now: with all nodes stopped, run --survey on each, and bring each the inventories of all."
+                            .formatted(folder, own.getNodeId()));
         }
         return new Inventories(nodes);
     }
 
     /** Memory for one copy of the metadata, however many nodes have one. */
-private static void keepNewestRecords(SortedMap<Integer, Inventory> nodes) {
-int newest = Collections.max(nodes.values(), BY_METADATA).getNodeId();
-nodes.replaceAll((id, node) -> id == newest || !node.hasMetadata() ? node : node.toBuilder().setMetadata(node.getMetadata().toBuilder().clearRecords()).build());
-}
+    private static void keepNewestRecords(SortedMap<Integer, Inventory> nodes) {
+        int newest = Collections.max(nodes.values(), BY_METADATA).getNodeId();
+        nodes.replaceAll((id, node) -> id == newest || !node.hasMetadata()
+                ? node
+                : node.toBuilder()
+                        .setMetadata(node.getMetadata().toBuilder().clearRecords())
+                        .build());
+    }
 
-Origin origin() {
-        List<Origin> origins = nodes.values().stream().map(Inventory::getOrigin).filter(origin -> origin != Origin.NEW_NODE).distinct().toList();
+    Origin origin() {
+        List<Origin> origins = nodes.values().stream()
+                .map(Inventory::getOrigin)
+                .filter(origin -> origin != Origin.NEW_NODE)
+                .distinct()
+                .toList();
         if (origins.size() != 1) {
-            throw new Failure(origins.isEmpty() ? "There is nothing to take over: name the old node's server.properties with --from."
-                    : "The inventories are of %s: remove those of another transfer; a migration from ZooKeeper to KRaft has to end first.".formatted(origins));
+            throw new Failure(
+                    origins.isEmpty()
+                            ? "There is nothing to take over: name the old node's server.properties with --from."
+                            : "The inventories are of %s: remove those of another transfer; a migration from ZooKeeper to KRaft has to end first."
+                                    .formatted(origins));
         }
         return origins.getFirst();
     }
 
     String clusterId(@Nullable String given) {
-        List<String> ids = Stream.concat(Stream.ofNullable(given), nodes.values().stream().map(Inventory::getClusterId)).filter(id -> !id.isEmpty()).distinct().toList();
+        List<String> ids = Stream.concat(
+                        Stream.ofNullable(given), nodes.values().stream().map(Inventory::getClusterId))
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .toList();
         if (ids.size() != 1) {
-            throw new Failure(ids.isEmpty() ? "No meta.properties names the cluster: give all nodes the same --cluster-id, that of /cluster/id in ZooKeeper or a random-uuid."
-                    : "There are several clusters, %s: remove the inventories, or the --cluster-id, of the others.".formatted(ids));
+            throw new Failure(
+                    ids.isEmpty()
+                            ? "No meta.properties names the cluster: give all nodes the same --cluster-id, that of /cluster/id in ZooKeeper or a random-uuid."
+                            : "There are several clusters, %s: remove the inventories, or the --cluster-id, of the others."
+                                    .formatted(ids));
         }
         return ids.getFirst();
     }
 
     /** That of the node which would win an election: among a majority of the voters it has all that was committed. */
     StoredMetadata newest(Findings findings) {
-        StoredMetadata newest = nodes.values().stream().max(BY_METADATA).map(Inventory::getMetadata).filter(stored -> stored.getEndOffset() > 0)
-                .orElseThrow(() -> new Failure("None of the nodes %s has a metadata log: check metadata.log.dir, and add the controllers' --inventories.".formatted(nodes.keySet())));
-        long heard = newest.getVotersList().stream().filter(id -> nodes.getOrDefault(id, Inventory.getDefaultInstance()).hasMetadata()).count();
+        StoredMetadata newest = nodes.values().stream()
+                .max(BY_METADATA)
+                .map(Inventory::getMetadata)
+                .filter(stored -> stored.getEndOffset() > 0)
+                .orElseThrow(() -> new Failure(
+                        "None of the nodes %s has a metadata log: check metadata.log.dir, and add the controllers' --inventories."
+                                .formatted(nodes.keySet())));
+        long heard = newest.getVotersList().stream()
+                .filter(id ->
+                        nodes.getOrDefault(id, Inventory.getDefaultInstance()).hasMetadata())
+                .count();
         if (2 * heard < newest.getVotersCount()) {
-            findings.losses().add("only %d of the controllers %s have told their metadata, which may be out of date".formatted(heard, newest.getVotersList()));
+            findings.losses()
+                    .add("only %d of the controllers %s have told their metadata, which may be out of date"
+                            .formatted(heard, newest.getVotersList()));
         }
         return newest;
     }
 
     /** @param expected the nodes that have to take part */
     void require(Collection<Integer> expected) {
-        List<Integer> missing = expected.stream().filter(id -> !nodes.containsKey(id)).distinct().sorted().toList();
+        List<Integer> missing = expected.stream()
+                .filter(id -> !nodes.containsKey(id))
+                .distinct()
+                .sorted()
+                .toList();
         if (!missing.isEmpty()) {
-            throw new Failure("The inventories of the nodes %s are missing: run --survey on every node, and name a folder with all their files by --inventories. If a node is lost for good, name the others by --nodes.".formatted(missing));
+            throw new Failure(
+                    "The inventories of the nodes %s are missing: run --survey on every node, and name a folder with all their files by --inventories. If a node is lost for good, name the others by --nodes."
+                            .formatted(missing));
         }
         if (nodes.values().stream().noneMatch(Inventory::hasController)) {
-            throw new Failure("None of the nodes %s is going to be a controller: give some that role, or --survey the new controllers, without --from.".formatted(nodes.keySet()));
+            throw new Failure(
+                    "None of the nodes %s is going to be a controller: give some that role, or --survey the new controllers, without --from."
+                            .formatted(nodes.keySet()));
         }
     }
 }

@@ -25,7 +25,8 @@ import java.util.Set;
  */
 record NewDirectories(Disk disk, NewNode node) {
 
-    private static final Set<String> KEPT = Set.of("lost+found", DirectoryLock.FILE_NAME, TransferFiles.UNFINISHED, TransferFiles.UNFINISHED + ".tmp");
+    private static final Set<String> KEPT =
+            Set.of("lost+found", DirectoryLock.FILE_NAME, TransferFiles.UNFINISHED, TransferFiles.UNFINISHED + ".tmp");
 
     Optional<Receipt> receipt(Path directory) throws IOException {
         return read(directory.resolve(TransferFiles.RECEIPT));
@@ -42,29 +43,43 @@ record NewDirectories(Disk disk, NewNode node) {
         for (Path directory : node.directories()) {
             Optional<Receipt> receipt = receipt(directory);
             Optional<Receipt> mark = read(directory.resolve(TransferFiles.UNFINISHED));
-            if (filled && receipt.or(() -> mark).filter(found -> found.getFingerprint().equals(fingerprint)).isEmpty()) {
-                throw new Failure("%s hold an earlier %s, of other inventories or directories: empty them all to begin again, or name new ones in %s.".formatted(node.directories(), node.verb(), node.config()));
+            if (filled
+                    && receipt.or(() -> mark)
+                            .filter(found -> found.getFingerprint().equals(fingerprint))
+                            .isEmpty()) {
+                throw new Failure(
+                        "%s hold an earlier %s, of other inventories or directories: empty them all to begin again, or name new ones in %s."
+                                .formatted(node.directories(), node.verb(), node.config()));
             }
-            if (!filled && !content(directory).isEmpty() && (mark.isEmpty() || disk.exists(MetaProperties.fileIn(directory)))) {
-                throw new Failure("%s is not empty: name a new directory in %s, and do not format it.".formatted(directory, node.config()));
+            if (!filled
+                    && !content(directory).isEmpty()
+                    && (mark.isEmpty() || disk.exists(MetaProperties.fileIn(directory)))) {
+                throw new Failure("%s is not empty: name a new directory in %s, and do not format it."
+                        .formatted(directory, node.config()));
             }
         }
         return filled;
     }
 
     private List<Path> content(Path directory) throws IOException {
-        return disk.list(directory).stream().filter(entry -> !KEPT.contains(String.valueOf(entry.getFileName()))).toList();
+        return disk.list(directory).stream()
+                .filter(entry -> !KEPT.contains(String.valueOf(entry.getFileName())))
+                .toList();
     }
 
     void requireApartFrom(OldNode old) throws IOException {
         if (old.logDirs().size() > (node.broker() ? node.logDirs().size() : 0)) {
-            throw new Failure("The old node is a broker with %d log.dirs: %s needs that role, and a new directory for each, in the same order.".formatted(old.logDirs().size(), node.config()));
+            throw new Failure(
+                    "The old node is a broker with %d log.dirs: %s needs that role, and a new directory for each, in the same order."
+                            .formatted(old.logDirs().size(), node.config()));
         }
         List<Path> others = new ArrayList<>(old.directories());
         for (Path directory : node.directories()) {
             for (Path other : others) {
                 if (real(directory).startsWith(real(other)) || real(other).startsWith(real(directory))) {
-                    throw new Failure("%s and %s are the same, or one is inside the other: name a new directory beside it in %s.".formatted(directory, other, node.config()));
+                    throw new Failure(
+                            "%s and %s are the same, or one is inside the other: name a new directory beside it in %s."
+                                    .formatted(directory, other, node.config()));
                 }
             }
             others.add(directory);
@@ -88,7 +103,8 @@ record NewDirectories(Disk disk, NewNode node) {
             locks.write(directory);
         }
         if (areFilled(receipt.getFingerprint())) {
-            throw new Failure("Another %s has filled %s meanwhile: run this one again.".formatted(node.verb(), node.directories()));
+            throw new Failure("Another %s has filled %s meanwhile: run this one again."
+                    .formatted(node.verb(), node.directories()));
         }
         for (Path directory : node.directories()) {
             TransferFiles.write(disk, directory.resolve(TransferFiles.UNFINISHED), receipt.toByteArray());
@@ -108,7 +124,8 @@ record NewDirectories(Disk disk, NewNode node) {
         }
         for (Path directory : all.reversed()) {
             if (!disk.exists(MetaProperties.fileIn(directory))) {
-                new MetaProperties(clusterId, node.id(), plan.directoryId(node.id(), all.indexOf(directory))).write(disk, directory);
+                new MetaProperties(clusterId, node.id(), plan.directoryId(node.id(), all.indexOf(directory)))
+                        .write(disk, directory);
             }
         }
     }

@@ -12,14 +12,23 @@ import org.jspecify.annotations.Nullable;
  * @param controller null on a mere broker
  * @param apache whether Apache Kafka will run it
  */
-public record NewNode(Path config, int id, boolean broker, List<Path> logDirs, Path metadataDir, @Nullable Controller controller, boolean apache) {
+public record NewNode(
+        Path config,
+        int id,
+        boolean broker,
+        List<Path> logDirs,
+        Path metadataDir,
+        @Nullable Controller controller,
+        boolean apache) {
 
     /** @param dynamic whether the voters are kept in the log, not configured */
     public record Controller(String listener, String host, int port, boolean dynamic) {}
 
     /** Each once, those of {@code log.dirs} first. */
     List<Path> directories() {
-        return Stream.concat(logDirs.stream(), Stream.of(metadataDir)).distinct().toList();
+        return Stream.concat(logDirs.stream(), Stream.of(metadataDir))
+                .distinct()
+                .toList();
     }
 
     String verb() {

@@ -49,19 +49,29 @@ final class NodeLogs {
     void look(OldNode old, Inventory own, ClusterPlan plan, boolean copy, Findings findings) throws IOException {
         for (int place = 0; !copy && place < old.logDirs().size(); place++) {
             if (!device(old.logDirs().get(place)).equals(device(node.logDirs().get(place)))) {
-                throw new Failure("%s and %s are on different file systems, which hard links cannot span: name a directory beside the old one, or add --copy.".formatted(old.logDirs().get(place), node.logDirs().get(place)));
+                throw new Failure(
+                        "%s and %s are on different file systems, which hard links cannot span: name a directory beside the old one, or add --copy."
+                                .formatted(
+                                        old.logDirs().get(place), node.logDirs().get(place)));
             }
         }
         for (StoredReplica replica : own.getReplicasList()) {
             ClusterPlan.Taken taken = plan.of(node.id(), replica).orElse(null);
             if (taken == null) {
-                findings.leftBehind().add(old.folder(replica) + ": its topic was deleted, or the partition has left this node");
+                findings.leftBehind()
+                        .add(old.folder(replica) + ": its topic was deleted, or the partition has left this node");
                 continue;
             }
             ReplicaChoice choice = taken.choice();
             long end = Objects.requireNonNull(choice.ends().get(node.id()));
             long copyFrom = copy ? -1 : choice.alike() ? Long.MAX_VALUE : choice.watermark();
-            moves.add(new Move(replica, new LogTransfer(disk, new LogTransfer.Order(old.folder(replica), replica, taken.topicId(), end, copyFrom, node.apache())), choice.watermark()));
+            moves.add(new Move(
+                    replica,
+                    new LogTransfer(
+                            disk,
+                            new LogTransfer.Order(
+                                    old.folder(replica), replica, taken.topicId(), end, copyFrom, node.apache())),
+                    choice.watermark()));
         }
     }
 
@@ -80,10 +90,16 @@ final class NodeLogs {
     void requireRoom() throws IOException {
         Map<Object, Long> needed = new HashMap<>();
         for (Path directory : node.logDirs()) {
-            long bytes = needed.merge(device(directory), into(directory).mapToLong(move -> move.log.bytes(Way.COPIED) + move.log.bytes(Way.CONVERTED)).sum(), Long::sum);
+            long bytes = needed.merge(
+                    device(directory),
+                    into(directory)
+                            .mapToLong(move -> move.log.bytes(Way.COPIED) + move.log.bytes(Way.CONVERTED))
+                            .sum(),
+                    Long::sum);
             long free = disk.usableBytes(NewDirectories.existing(directory));
             if (bytes > free) {
-                throw new Failure("%s needs at least %s, and its disk has %s free: make room.".formatted(directory, Report.size(bytes), Report.size(free)));
+                throw new Failure("%s needs at least %s, and its disk has %s free: make room."
+                        .formatted(directory, Report.size(bytes), Report.size(free)));
             }
         }
     }
@@ -98,10 +114,12 @@ final class NodeLogs {
 
     void run() throws IOException, InterruptedException, ExecutionException {
         try (ExecutorService pool = Executors.newFixedThreadPool(THREADS)) {
-            List<Future<Move>> all = moves.stream().map(move -> pool.submit(() -> {
-                move.log.run(home(move).resolve(move.replica.getTopic() + "-" + move.replica.getPartition()));
-                return move;
-            })).toList();
+            List<Future<Move>> all = moves.stream()
+                    .map(move -> pool.submit(() -> {
+                        move.log.run(home(move).resolve(move.replica.getTopic() + "-" + move.replica.getPartition()));
+                        return move;
+                    }))
+                    .toList();
             try {
                 for (Future<Move> one : all) {
                     one.get();
@@ -115,7 +133,8 @@ final class NodeLogs {
             checkpoint(directory, CheckpointFile.RECOVERY_POINTS, move -> move.log.endOffset());
             checkpoint(directory, CheckpointFile.HIGH_WATERMARKS, Move::watermark);
             // We compact all once more: tombstones that Apache kept before KIP-534 have no horizon, and would stay.
-checkpoint(directory, CheckpointFile.CLEANED_OFFSETS, move -> node.apache() ? move.replica.getCleanedTo() : 0);
+            checkpoint(
+                    directory, CheckpointFile.CLEANED_OFFSETS, move -> node.apache() ? move.replica.getCleanedTo() : 0);
             // The epoch that the plan gives every broker: Apache's controllers compare the two.
             CleanShutdownMarker.leave(disk, directory, 0);
         }
@@ -123,7 +142,9 @@ checkpoint(directory, CheckpointFile.CLEANED_OFFSETS, move -> node.apache() ? mo
 
     private void checkpoint(Path directory, String name, ToLongFunction<Move> offset) throws IOException {
         Map<Partition, Long> offsets = new LinkedHashMap<>();
-        into(directory).forEach(move -> offsets.put(ClusterPlan.name(move.replica), Math.min(offset.applyAsLong(move), move.log.endOffset())));
+        into(directory)
+                .forEach(move -> offsets.put(
+                        ClusterPlan.name(move.replica), Math.min(offset.applyAsLong(move), move.log.endOffset())));
         new CheckpointFile(disk, directory, name).write(offsets);
     }
 }

@@ -27,23 +27,36 @@ record OldNode(List<Path> logDirs, Path metadataDir, Properties settings) {
     /** Of any release's {@code server.properties}. */
     static OldNode of(Path config) {
         Properties settings = PropertyArguments.load(config);
-        List<Path> logDirs = Stream.of("log.dirs", "log.dir").map(key -> paths(settings, key)).filter(paths -> !paths.isEmpty()).findFirst().orElse(List.of());
-        Path metadataDir = Stream.concat(paths(settings, "metadata.log.dir").stream(), logDirs.stream()).findFirst()
+        List<Path> logDirs = Stream.of("log.dirs", "log.dir")
+                .map(key -> paths(settings, key))
+                .filter(paths -> !paths.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        Path metadataDir = Stream.concat(paths(settings, "metadata.log.dir").stream(), logDirs.stream())
+                .findFirst()
                 .orElseThrow(() -> new Failure(config + " has no log.dirs: write there where the node's data is."));
         boolean broker = !list(settings, "process.roles").equals(List.of("controller"));
         return new OldNode(broker ? logDirs : List.of(), metadataDir, settings);
     }
 
     private static List<Path> paths(Properties settings, String key) {
-        return list(settings, key).stream().map(name -> Path.of(name).toAbsolutePath().normalize()).distinct().toList();
+        return list(settings, key).stream()
+                .map(name -> Path.of(name).toAbsolutePath().normalize())
+                .distinct()
+                .toList();
     }
 
     private static List<String> list(Properties settings, String key) {
-        return Arrays.stream(settings.getProperty(key, "").split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+        return Arrays.stream(settings.getProperty(key, "").split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
     }
 
     List<Path> directories() {
-        return Stream.concat(logDirs.stream(), Stream.of(metadataDir)).distinct().toList();
+        return Stream.concat(logDirs.stream(), Stream.of(metadataDir))
+                .distinct()
+                .toList();
     }
 
     Path folder(StoredReplica replica) {
@@ -51,19 +64,31 @@ record OldNode(List<Path> logDirs, Path metadataDir, Properties settings) {
     }
 
     List<Integer> configuredVoters() {
-        return list(settings, "controller.quorum.voters").stream().filter(voter -> voter.matches("\\d{1,9}@.*")).map(voter -> Integer.valueOf(voter.split("@")[0])).toList();
+        return list(settings, "controller.quorum.voters").stream()
+                .filter(voter -> voter.matches("\\d{1,9}@.*"))
+                .map(voter -> Integer.valueOf(voter.split("@")[0]))
+                .toList();
     }
 
     /** 0 where it is not set, or counted for no partition. */
-int minInsyncReplicas() {
-String value = settings.getProperty("min.insync.replicas", "").strip();
-return !logDirs.isEmpty() && value.matches("\\d{1,9}") ? Integer.parseInt(value) : 0;
-}
+    int minInsyncReplicas() {
+        String value = settings.getProperty("min.insync.replicas", "").strip();
+        return !logDirs.isEmpty() && value.matches("\\d{1,9}") ? Integer.parseInt(value) : 0;
+    }
 
-void compareSettings(Path newConfig, Findings findings) {
+    void compareSettings(Path newConfig, Findings findings) {
         Properties later = PropertyArguments.load(newConfig);
-        Stream.of(settings, later).flatMap(each -> each.stringPropertyNames().stream()).filter(WEIGHTY.asMatchPredicate()).sorted()
+        Stream.of(settings, later)
+                .flatMap(each -> each.stringPropertyNames().stream())
+                .filter(WEIGHTY.asMatchPredicate())
+                .sorted()
                 .filter(key -> !list(settings, key).equals(list(later, key)))
-                .forEach(key -> findings.notes().add("%s was %s, and is %s in %s".formatted(key, settings.getProperty(key, "not set"), later.getProperty(key, "not set"), newConfig)));
+                .forEach(key -> findings.notes()
+                        .add("%s was %s, and is %s in %s"
+                                .formatted(
+                                        key,
+                                        settings.getProperty(key, "not set"),
+                                        later.getProperty(key, "not set"),
+                                        newConfig)));
     }
 }

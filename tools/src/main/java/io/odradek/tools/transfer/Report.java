@@ -23,23 +23,53 @@ import java.util.stream.Collectors;
 record Report(PrintWriter out, List<MetadataRecord> records) {
 
     void topics() {
-        Map<Uuid, List<PartitionRecord>> partitions = records.stream().filter(MetadataRecord::hasPartition).map(MetadataRecord::getPartition).collect(Collectors.groupingBy(PartitionRecord::getTopicId));
-        Map<String, String> settings = records.stream().map(MetadataRecord::getConfig).filter(config -> config.getResourceType() == Records.TOPIC)
-                .collect(Collectors.toMap(ConfigRecord::getResourceName, config -> config.getKey() + "=" + config.getValue(), (a, b) -> a + "," + b));
+        Map<Uuid, List<PartitionRecord>> partitions = records.stream()
+                .filter(MetadataRecord::hasPartition)
+                .map(MetadataRecord::getPartition)
+                .collect(Collectors.groupingBy(PartitionRecord::getTopicId));
+        Map<String, String> settings = records.stream()
+                .map(MetadataRecord::getConfig)
+                .filter(config -> config.getResourceType() == Records.TOPIC)
+                .collect(Collectors.toMap(
+                        ConfigRecord::getResourceName,
+                        config -> config.getKey() + "=" + config.getValue(),
+                        (a, b) -> a + "," + b));
         List<List<String>> rows = new ArrayList<>();
-        records.stream().filter(MetadataRecord::hasTopic).map(MetadataRecord::getTopic).forEach(topic -> {
-            List<PartitionRecord> its = Objects.requireNonNull(partitions.get(topic.getTopicId()));
-            rows.add(List.of(topic.getName(), KafkaUuid.print(Records.id(topic.getTopicId())), Integer.toString(its.size()), Integer.toString(its.getFirst().getReplicasCount()), settings.getOrDefault(topic.getName(), "")));
-        });
+        records.stream()
+                .filter(MetadataRecord::hasTopic)
+                .map(MetadataRecord::getTopic)
+                .forEach(topic -> {
+                    List<PartitionRecord> its = Objects.requireNonNull(partitions.get(topic.getTopicId()));
+                    rows.add(List.of(
+                            topic.getName(),
+                            KafkaUuid.print(Records.id(topic.getTopicId())),
+                            Integer.toString(its.size()),
+                            Integer.toString(its.getFirst().getReplicasCount()),
+                            settings.getOrDefault(topic.getName(), "")));
+                });
         Table.print(out, List.of("TOPIC", "ID", "PARTITIONS", "REPLICAS", "SETTINGS"), rows);
     }
 
     void summary(NodeLogs logs, Findings findings) {
         long tokens = count(record -> record.getConfig().getResourceName().startsWith("delegation-token/"));
-        section("Taken over", List.of(
-                "topics: %d, partitions: %d, with committed offsets and the state of transactions".formatted(count(MetadataRecord::hasTopic), count(MetadataRecord::hasPartition)),
-                "settings: %d, ACLs: %d, quotas: %d, SCRAM credentials: %d, delegation tokens: %d".formatted(count(MetadataRecord::hasConfig) - tokens, count(MetadataRecord::hasAcl), count(MetadataRecord::hasClientQuota), count(MetadataRecord::hasScram), tokens),
-                "replicas on this node: %d; %s linked, %s copied, %s converted from message formats 0 and 1".formatted(logs.replicas().size(), size(logs.bytes(Way.LINKED)), size(logs.bytes(Way.COPIED)), size(logs.bytes(Way.CONVERTED)))));
+        section(
+                "Taken over",
+                List.of(
+                        "topics: %d, partitions: %d, with committed offsets and the state of transactions"
+                                .formatted(count(MetadataRecord::hasTopic), count(MetadataRecord::hasPartition)),
+                        "settings: %d, ACLs: %d, quotas: %d, SCRAM credentials: %d, delegation tokens: %d"
+                                .formatted(
+                                        count(MetadataRecord::hasConfig) - tokens,
+                                        count(MetadataRecord::hasAcl),
+                                        count(MetadataRecord::hasClientQuota),
+                                        count(MetadataRecord::hasScram),
+                                        tokens),
+                        "replicas on this node: %d; %s linked, %s copied, %s converted from message formats 0 and 1"
+                                .formatted(
+                                        logs.replicas().size(),
+                                        size(logs.bytes(Way.LINKED)),
+                                        size(logs.bytes(Way.COPIED)),
+                                        size(logs.bytes(Way.CONVERTED)))));
         section("Not taken over", findings.leftBehind());
         section("Notes", findings.notes());
         section("Acknowledged records may be lost", findings.losses());
@@ -58,6 +88,9 @@ record Report(PrintWriter out, List<MetadataRecord> records) {
 
     static String size(long bytes) {
         int thousands = Math.min(4, (Long.toString(bytes).length() - 1) / 3);
-        return thousands == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %cB", bytes / Math.pow(1000, thousands), "kMGT".charAt(thousands - 1));
+        return thousands == 0
+                ? bytes + " B"
+                : String.format(
+                        Locale.ROOT, "%.1f %cB", bytes / Math.pow(1000, thousands), "kMGT".charAt(thousands - 1));
     }
 }

@@ -45,7 +45,8 @@ record Survey(Disk disk, OldNode old, Findings findings) {
             for (StoredReplica replica : replicas(place)) {
                 Path other = seen.put(ClusterPlan.name(replica), old.folder(replica));
                 if (other != null) {
-                    throw new Failure("%s and %s are the same partition: move the one away that does not count.".formatted(other, old.folder(replica)));
+                    throw new Failure("%s and %s are the same partition: move the one away that does not count."
+                            .formatted(other, old.folder(replica)));
                 }
                 inventory.addReplicas(replica);
             }
@@ -56,22 +57,32 @@ record Survey(Disk disk, OldNode old, Findings findings) {
     private void identify(Path directory, NewNode node, Inventory.Builder inventory) throws IOException {
         Path file = MetaProperties.fileIn(directory);
         if (!disk.exists(file)) {
-            throw new Failure("%s has no meta.properties: is its disk mounted, and is --from the old node's server.properties?".formatted(directory));
+            throw new Failure(
+                    "%s has no meta.properties: is its disk mounted, and is --from the old node's server.properties?"
+                            .formatted(directory));
         }
         Properties meta = PropertyArguments.load(file);
-        String id = meta.getProperty("node.id", meta.getProperty("broker.id", "")).strip();
+        String id =
+                meta.getProperty("node.id", meta.getProperty("broker.id", "")).strip();
         if (!id.equals(Integer.toString(node.id()))) {
-            throw new Failure("%s belongs to node %s, but %s has node.id=%d: a node keeps its number.".formatted(directory, id, node.config(), node.id()));
+            throw new Failure("%s belongs to node %s, but %s has node.id=%d: a node keeps its number."
+                    .formatted(directory, id, node.config(), node.id()));
         }
-        String cluster = meta.getProperty("cluster.id", inventory.getClusterId()).strip();
+        String cluster =
+                meta.getProperty("cluster.id", inventory.getClusterId()).strip();
         if (!inventory.getClusterId().isEmpty() && !cluster.equals(inventory.getClusterId())) {
-            throw new Failure("%s belongs to cluster %s, the node's other directories to %s: correct log.dirs.".formatted(directory, cluster, inventory.getClusterId()));
+            throw new Failure("%s belongs to cluster %s, the node's other directories to %s: correct log.dirs."
+                    .formatted(directory, cluster, inventory.getClusterId()));
         }
         if (node.apache() && ApacheDirectory.refusal(disk, directory).isPresent()) {
-            throw new Failure("%s is Apache Kafka's already: --from names Odradek's server.properties, --config Apache's.".formatted(directory));
+            throw new Failure(
+                    "%s is Apache Kafka's already: --from names Odradek's server.properties, --config Apache's."
+                            .formatted(directory));
         }
         boolean zooKeeper = meta.getProperty("version", "").strip().equals("0");
-        inventory.setClusterId(cluster).setOrigin(node.apache() ? Origin.ODRADEK : zooKeeper ? Origin.ZOOKEEPER : Origin.KRAFT);
+        inventory
+                .setClusterId(cluster)
+                .setOrigin(node.apache() ? Origin.ODRADEK : zooKeeper ? Origin.ZOOKEEPER : Origin.KRAFT);
     }
 
     private List<StoredReplica> replicas(int place) throws IOException {
@@ -96,8 +107,14 @@ record Survey(Disk disk, OldNode old, Findings findings) {
                 continue;
             }
             Partition at = new Partition(name.topic(), name.partition());
-            StoredReplica.Builder known = StoredReplica.newBuilder().setTopic(at.topic()).setPartition(at.partition()).setDirectory(place).setClean(clean)
-                    .setStartOffset(starts.getOrDefault(at, 0L)).setHighWatermark(watermarks.getOrDefault(at, 0L)).setCleanedTo(cleaned.getOrDefault(at, 0L))
+            StoredReplica.Builder known = StoredReplica.newBuilder()
+                    .setTopic(at.topic())
+                    .setPartition(at.partition())
+                    .setDirectory(place)
+                    .setClean(clean)
+                    .setStartOffset(starts.getOrDefault(at, 0L))
+                    .setHighWatermark(watermarks.getOrDefault(at, 0L))
+                    .setCleanedTo(cleaned.getOrDefault(at, 0L))
                     .setRecoveryPoint(flushed.getOrDefault(at, 0L));
             folder.topicId(disk).map(Records::id).ifPresent(known::setTopicId);
             replicas.add(LogSurvey.of(disk, folder, known.build()));
@@ -106,23 +123,32 @@ record Survey(Disk disk, OldNode old, Findings findings) {
     }
 
     /** Apache Kafka creates these files a minute before it first writes to them. */
-private Map<Partition, Long> checkpoints(Path directory, String name) throws IOException {
-Path file = directory.resolve(name);
-return disk.exists(file) && Files.size(file) > 0 ? new CheckpointFile(disk, directory, name).read() : Map.of();
-}
+    private Map<Partition, Long> checkpoints(Path directory, String name) throws IOException {
+        Path file = directory.resolve(name);
+        return disk.exists(file) && Files.size(file) > 0 ? new CheckpointFile(disk, directory, name).read() : Map.of();
+    }
 
-/** Empty where the node keeps none. */
+    /** Empty where the node keeps none. */
     Optional<StoredMetadata> metadata(Origin origin, OfflineController controller) throws IOException {
         Path folder = old.metadataDir().resolve(OldNode.METADATA_LOG);
         List<Path> files = disk.list(folder);
         if (origin == Origin.ZOOKEEPER || files.isEmpty()) {
             return Optional.empty();
         }
-        if (origin == Origin.KRAFT && files.stream().anyMatch(file -> file.toString().endsWith(".raftlog"))) {
-            throw new Failure("%s is Odradek's already: --from names Apache Kafka's server.properties, --config Odradek's.".formatted(old.metadataDir()));
+        if (origin == Origin.KRAFT
+                && files.stream().anyMatch(file -> file.toString().endsWith(".raftlog"))) {
+            throw new Failure(
+                    "%s is Odradek's already: --from names Apache Kafka's server.properties, --config Odradek's."
+                            .formatted(old.metadataDir()));
         }
-        StoredMetadata stored = origin == Origin.KRAFT ? KraftLog.read(disk, folder, controller) : ofCopy(folder, files, controller);
-        return Optional.of(stored.getVotersCount() > 0 ? stored : stored.toBuilder().addAllVoters(old.configuredVoters()).build());
+        StoredMetadata stored =
+                origin == Origin.KRAFT ? KraftLog.read(disk, folder, controller) : ofCopy(folder, files, controller);
+        return Optional.of(
+                stored.getVotersCount() > 0
+                        ? stored
+                        : stored.toBuilder()
+                                .addAllVoters(old.configuredVoters())
+                                .build());
     }
 
     private StoredMetadata ofCopy(Path folder, List<Path> files, OfflineController controller) throws IOException {
@@ -133,7 +159,8 @@ return disk.exists(file) && Files.size(file) > 0 ? new CheckpointFile(disk, dire
             }
             return controller.read(copy);
         } catch (IOException e) {
-            throw new Failure("The metadata in %s cannot be read from its copy: %s".formatted(folder, e.getMessage()), e);
+            throw new Failure(
+                    "The metadata in %s cannot be read from its copy: %s".formatted(folder, e.getMessage()), e);
         } finally {
             NewDirectories.deleteTree(disk, copy);
         }

@@ -44,18 +44,28 @@ public final class Transfer {
      * @param nodes those that take part; none for all that the metadata names
      * @param described what was saved of ZooKeeper's knowledge
      */
-    public record Cluster(@Nullable Path inventories, List<Integer> nodes, List<Path> described, @Nullable String id) {}
+    public record Cluster(
+            @Nullable Path inventories,
+            List<Integer> nodes,
+            List<Path> described,
+            @Nullable String id) {}
 
     /** What the command line may allow or ask for. */
-    public enum Option { DRY_RUN, COPY, ACCEPT_LOSS }
+    public enum Option {
+        DRY_RUN,
+        COPY,
+        ACCEPT_LOSS
+    }
 
     private final LinkedDisk disk;
     private final NewNode node;
     private final PrintWriter out;
     private final NewDirectories directories;
     private final Findings findings = new Findings();
-    private final OfflineController controller = ServiceLoader.load(OfflineController.class).findFirst()
-            .orElseThrow(() -> new Failure("The controller's jar is not on the class path: run this by bin/kafka-storage.sh."));
+    private final OfflineController controller = ServiceLoader.load(OfflineController.class)
+            .findFirst()
+            .orElseThrow(() ->
+                    new Failure("The controller's jar is not on the class path: run this by bin/kafka-storage.sh."));
 
     public Transfer(Disk disk, NewNode node, PrintWriter out) {
         this.disk = new LinkedDisk(disk);
@@ -67,18 +77,27 @@ public final class Transfer {
     /** @param from the old node's {@code server.properties}; null for a node that is new */
     public void survey(@Nullable Path from, Path inventories) throws IOException {
         OldNode old = from == null ? null : OldNode.of(from);
-        if (Stream.concat(node.directories().stream(), old == null ? Stream.empty() : old.directories().stream()).anyMatch(inventories.toAbsolutePath().normalize()::startsWith)) {
-            throw new Failure("%s is inside a log directory: give --inventories a folder elsewhere.".formatted(inventories));
+        if (Stream.concat(node.directories().stream(), old == null ? Stream.empty() : old.directories().stream())
+                .anyMatch(inventories.toAbsolutePath().normalize()::startsWith)) {
+            throw new Failure(
+                    "%s is inside a log directory: give --inventories a folder elsewhere.".formatted(inventories));
         }
         try (Locks locks = new Locks()) {
             Inventory own = inventory(old, locks);
-            out.printf("Node %d has %d replicas, %s. Bring %s to every other node.%n", node.id(), own.getReplicasCount(),
-                    Report.size(own.getReplicasList().stream().mapToLong(StoredReplica::getBytes).sum()), Inventories.write(disk, inventories, own));
+            out.printf(
+                    "Node %d has %d replicas, %s. Bring %s to every other node.%n",
+                    node.id(),
+                    own.getReplicasCount(),
+                    Report.size(own.getReplicasList().stream()
+                            .mapToLong(StoredReplica::getBytes)
+                            .sum()),
+                    Inventories.write(disk, inventories, own));
         }
     }
 
     /** @param from as for {@link #survey} */
-    public void run(@Nullable Path from, Cluster cluster, Set<Option> options) throws IOException, InterruptedException, ExecutionException {
+    public void run(@Nullable Path from, Cluster cluster, Set<Option> options)
+            throws IOException, InterruptedException, ExecutionException {
         OldNode old = from == null ? null : OldNode.of(from);
         try (Locks locks = new Locks()) {
             Inventory own = inventory(old, locks);
@@ -91,7 +110,9 @@ public final class Transfer {
                 old.compareSettings(node.config(), findings);
                 logs.look(old, own, plan, options.contains(Option.COPY), findings);
             }
-            out.printf("Cluster %s, nodes %s, fingerprint %s (must be the same on every node)%n", clusterId, all.nodes().keySet(), plan.fingerprint());
+            out.printf(
+                    "Cluster %s, nodes %s, fingerprint %s (must be the same on every node)%n",
+                    clusterId, all.nodes().keySet(), plan.fingerprint());
             report(plan, logs, options);
             if (options.contains(Option.DRY_RUN)) {
                 logs.requireRoom();
@@ -105,8 +126,14 @@ public final class Transfer {
                 writeMetadata(plan);
             }
             directories.finish(clusterId, plan);
-            out.printf("Node %d %s %sed into %s. Start %s with %s; the original stays until --commit.%n", node.id(), filled ? "was already" : "is", node.verb(),
-                    node.directories(), node.apache() ? "Apache Kafka" : "it", node.config());
+            out.printf(
+                    "Node %d %s %sed into %s. Start %s with %s; the original stays until --commit.%n",
+                    node.id(),
+                    filled ? "was already" : "is",
+                    node.verb(),
+                    node.directories(),
+                    node.apache() ? "Apache Kafka" : "it",
+                    node.config());
         }
     }
 
@@ -127,7 +154,10 @@ public final class Transfer {
         if (role != null) {
             own.getControllerBuilder().setHost(role.host()).setPort(role.port());
         }
-        return own.setNodeId(node.id()).setLogDirs(node.broker() ? node.logDirs().size() : 0).setMetadataDirectory(node.directories().indexOf(node.metadataDir())).build();
+        return own.setNodeId(node.id())
+                .setLogDirs(node.broker() ? node.logDirs().size() : 0)
+                .setMetadataDirectory(node.directories().indexOf(node.metadataDir()))
+                .build();
     }
 
     private List<MetadataRecord> metadata(Inventories all, Cluster cluster) {
@@ -153,11 +183,17 @@ public final class Transfer {
             try {
                 described.read(file, TextFile.decode(ByteBuffer.wrap(Files.readAllBytes(file))));
             } catch (IOException e) {
-                throw new Failure("--described %s cannot be read: %s".formatted(file, e instanceof NoSuchFileException ? "there is no such file" : e.getMessage()), e);
+                throw new Failure(
+                        "--described %s cannot be read: %s"
+                                .formatted(
+                                        file,
+                                        e instanceof NoSuchFileException ? "there is no such file" : e.getMessage()),
+                        e);
             }
         }
         if (cluster.nodes.isEmpty() && !ZooKeeperMetadata.hasTopics(described)) {
-            throw new Failure("Only ZooKeeper knows this cluster's brokers and settings: give the saved output of kafka-topics.sh --describe with --described, or name all brokers with --nodes to go by the defaults.");
+            throw new Failure(
+                    "Only ZooKeeper knows this cluster's brokers and settings: give the saved output of kafka-topics.sh --describe with --described, or name all brokers with --nodes to go by the defaults.");
         }
         if (!cluster.nodes.isEmpty()) {
             all.require(cluster.nodes);
@@ -166,17 +202,20 @@ public final class Transfer {
     }
 
     private void report(ClusterPlan plan, NodeLogs logs, Set<Option> options) {
-if (node.apache()) { UncleanElections.check(plan.records(), PropertyArguments.load(node.config()), findings);
-} else if (plan.records().stream().anyMatch(record -> record.getTopic().getName().equals("__share_group_state"))) {
-findings.leftBehind().add("share groups: their topic is kept, but they are not served here");
-}
+        if (node.apache()) {
+            UncleanElections.check(plan.records(), PropertyArguments.load(node.config()), findings);
+        } else if (plan.records().stream()
+                .anyMatch(record -> record.getTopic().getName().equals("__share_group_state"))) {
+            findings.leftBehind().add("share groups: their topic is kept, but they are not served here");
+        }
         Report report = new Report(out, plan.records());
         if (options.contains(Option.DRY_RUN)) {
             report.topics();
         }
         report.summary(logs, findings);
         if (!findings.losses().isEmpty() && !options.contains(Option.ACCEPT_LOSS)) {
-            throw new Failure("Acknowledged records may be lost, as listed, so nothing was written. Start the old cluster, let its replicas catch up and stop it cleanly; or add --accept-loss.");
+            throw new Failure(
+                    "Acknowledged records may be lost, as listed, so nothing was written. Start the old cluster, let its replicas catch up and stop it cleanly; or add --accept-loss.");
         }
     }
 
@@ -187,7 +226,8 @@ findings.leftBehind().add("share groups: their topic is kept, but they are not s
             long end = plan.of(node.id(), replica).orElseThrow().choice().end();
             taken.addReplicas(replica.toBuilder().clearEpochs().setEndOffset(Math.max(end, replica.getEndOffset())));
         }
-        Receipt.Builder receipt = Receipt.newBuilder().setFingerprint(plan.fingerprint()).setTaken(taken);
+        Receipt.Builder receipt =
+                Receipt.newBuilder().setFingerprint(plan.fingerprint()).setTaken(taken);
         if (old != null) {
             receipt.setMetadataDir(old.metadataDir().toString());
             old.logDirs().forEach(directory -> receipt.addLogDirs(directory.toString()));
@@ -202,11 +242,18 @@ findings.leftBehind().add("share groups: their topic is kept, but they are not s
         }
         Path directory = node.metadataDir();
         if (node.apache()) {
-            KraftSnapshot.write(disk, directory.resolve(OldNode.METADATA_LOG), plan.records(), role.dynamic() ? new KraftSnapshot.Voters(plan.voters(), role.listener()) : null);
+            KraftSnapshot.write(
+                    disk,
+                    directory.resolve(OldNode.METADATA_LOG),
+                    plan.records(),
+                    role.dynamic() ? new KraftSnapshot.Voters(plan.voters(), role.listener()) : null);
             disk.syncDirectory(directory);
             return;
         }
-        TransferFiles.write(disk, directory.resolve(TransferFiles.INITIAL_METADATA), MetadataBatch.newBuilder().addAllRecords(plan.records()).build().toByteArray());
+        TransferFiles.write(
+                disk,
+                directory.resolve(TransferFiles.INITIAL_METADATA),
+                MetadataBatch.newBuilder().addAllRecords(plan.records()).build().toByteArray());
         if (role.dynamic()) {
             plan.voters().write(disk, directory);
         }

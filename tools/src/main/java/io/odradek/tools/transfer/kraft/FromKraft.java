@@ -59,11 +59,16 @@ final class FromKraft {
                 KraftTopic topic = KraftTopic.read(in, version);
                 ours.mergeFrom(Records.topic(topic.name(), Records.id(topic.topicId())));
             }
-            case KraftRemoveTopic.TYPE -> ours.getRemoveTopicBuilder().setTopicId(Records.id(KraftRemoveTopic.read(in, version).topicId()));
+            case KraftRemoveTopic.TYPE ->
+                ours.getRemoveTopicBuilder()
+                        .setTopicId(
+                                Records.id(KraftRemoveTopic.read(in, version).topicId()));
             case KraftPartition.TYPE -> ours.setPartition(partition(KraftPartition.read(in, version)));
             case KraftPartitionChange.TYPE -> ours.setPartitionChange(change(KraftPartitionChange.read(in, version)));
             case KraftConfig.TYPE -> ours.mergeFrom(config(KraftConfig.read(in, version)));
-            case KraftProducerIds.TYPE -> ours.mergeFrom(Records.nextProducerId(KraftProducerIds.read(in, version).nextProducerId()));
+            case KraftProducerIds.TYPE ->
+                ours.mergeFrom(Records.nextProducerId(
+                        KraftProducerIds.read(in, version).nextProducerId()));
             case KraftClientQuota.TYPE -> ours.setClientQuota(quota(KraftClientQuota.read(in, version)));
             case KraftUserScramCredential.TYPE -> ours.setScram(scram(KraftUserScramCredential.read(in, version)));
             case KraftRemoveUserScramCredential.TYPE -> {
@@ -71,11 +76,25 @@ final class FromKraft {
                 ours.getScramBuilder().setUser(gone.name()).setMechanism(gone.mechanism());
             }
             case KraftAccessControlEntry.TYPE -> ours.setAcl(acl(KraftAccessControlEntry.read(in, version)));
-            case KraftRemoveAccessControlEntry.TYPE -> ours.getRemoveAclBuilder().setId(Records.id(KraftRemoveAccessControlEntry.read(in, version).id()));
+            case KraftRemoveAccessControlEntry.TYPE ->
+                ours.getRemoveAclBuilder()
+                        .setId(Records.id(
+                                KraftRemoveAccessControlEntry.read(in, version).id()));
             case KraftDelegationToken.TYPE -> ours.mergeFrom(token(KraftDelegationToken.read(in, version)));
-            case KraftRemoveDelegationToken.TYPE -> ours.mergeFrom(token(KraftRemoveDelegationToken.read(in, version).tokenId(), null));
-            case KraftRegisterBroker.TYPE, KraftUnregisterBroker.TYPE, KraftBrokerRegistrationChange.TYPE, KraftFenceBroker.TYPE, KraftUnfenceBroker.TYPE,
-                    KraftRegisterController.TYPE, KraftUnregisterController.TYPE, KraftFeatureLevel.TYPE, KraftZkMigrationState.TYPE, KraftClearElr.TYPE, KraftNoOp.TYPE -> {
+            case KraftRemoveDelegationToken.TYPE ->
+                ours.mergeFrom(
+                        token(KraftRemoveDelegationToken.read(in, version).tokenId(), null));
+            case KraftRegisterBroker.TYPE,
+                    KraftUnregisterBroker.TYPE,
+                    KraftBrokerRegistrationChange.TYPE,
+                    KraftFenceBroker.TYPE,
+                    KraftUnfenceBroker.TYPE,
+                    KraftRegisterController.TYPE,
+                    KraftUnregisterController.TYPE,
+                    KraftFeatureLevel.TYPE,
+                    KraftZkMigrationState.TYPE,
+                    KraftClearElr.TYPE,
+                    KraftNoOp.TYPE -> {
                 return Optional.empty();
             }
             default -> throw new IllegalStateException("it has a record of the unknown type " + type);
@@ -84,25 +103,35 @@ final class FromKraft {
     }
 
     private static PartitionRecord.Builder partition(KraftPartition partition) {
-        return PartitionRecord.newBuilder().setTopicId(Records.id(partition.topicId())).setPartition(partition.partitionId())
-                .addAllReplicas(partition.replicas()).addAllIsr(partition.isr())
+        return PartitionRecord.newBuilder()
+                .setTopicId(Records.id(partition.topicId()))
+                .setPartition(partition.partitionId())
+                .addAllReplicas(partition.replicas())
+                .addAllIsr(partition.isr())
                 .addAllEligibleLeaderReplicas(Objects.requireNonNullElse(partition.eligibleLeaderReplicas(), List.of()))
-                .addAllAddingReplicas(partition.addingReplicas()).addAllRemovingReplicas(partition.removingReplicas())
-                .setLeader(partition.leader()).setLeaderEpoch(partition.leaderEpoch());
+                .addAllAddingReplicas(partition.addingReplicas())
+                .addAllRemovingReplicas(partition.removingReplicas())
+                .setLeader(partition.leader())
+                .setLeaderEpoch(partition.leaderEpoch());
     }
 
     private static PartitionChangeRecord.Builder change(KraftPartitionChange change) {
-        var ours = PartitionChangeRecord.newBuilder().setTopicId(Records.id(change.topicId())).setPartition(change.partitionId());
+        var ours = PartitionChangeRecord.newBuilder()
+                .setTopicId(Records.id(change.topicId()))
+                .setPartition(change.partitionId());
         nodes(change.replicas()).ifPresent(ours::setReplicas);
         nodes(change.isr()).ifPresent(ours::setIsr);
         nodes(change.eligibleLeaderReplicas()).ifPresent(ours::setEligibleLeaderReplicas);
         nodes(change.addingReplicas()).ifPresent(ours::setAddingReplicas);
         nodes(change.removingReplicas()).ifPresent(ours::setRemovingReplicas);
-        return change.leader() == SAME_LEADER ? ours : ours.setLeader(change.leader()).setLeaderEpochBump(true);
+        return change.leader() == SAME_LEADER
+                ? ours
+                : ours.setLeader(change.leader()).setLeaderEpochBump(true);
     }
 
     private static Optional<IntList> nodes(@Nullable List<Integer> changed) {
-        return Optional.ofNullable(changed).map(ids -> IntList.newBuilder().addAllValues(ids).build());
+        return Optional.ofNullable(changed)
+                .map(ids -> IntList.newBuilder().addAllValues(ids).build());
     }
 
     private static MetadataRecord config(KraftConfig config) {
@@ -119,18 +148,36 @@ final class FromKraft {
     }
 
     private static ScramRecord.Builder scram(KraftUserScramCredential user) {
-        return ScramRecord.newBuilder().setUser(user.name()).setMechanism(user.mechanism()).setSalt(ByteString.copyFrom(user.salt()))
-                .setStoredKey(ByteString.copyFrom(user.storedKey())).setServerKey(ByteString.copyFrom(user.serverKey())).setIterations(user.iterations());
+        return ScramRecord.newBuilder()
+                .setUser(user.name())
+                .setMechanism(user.mechanism())
+                .setSalt(ByteString.copyFrom(user.salt()))
+                .setStoredKey(ByteString.copyFrom(user.storedKey()))
+                .setServerKey(ByteString.copyFrom(user.serverKey()))
+                .setIterations(user.iterations());
     }
 
     private static AclRecord.Builder acl(KraftAccessControlEntry acl) {
-        return AclRecord.newBuilder().setId(Records.id(acl.id())).setResourceType(acl.resourceType()).setResourceName(acl.resourceName())
-                .setPatternType(acl.patternType()).setPrincipal(acl.principal()).setHost(acl.host()).setOperation(acl.operation()).setPermission(acl.permissionType());
+        return AclRecord.newBuilder()
+                .setId(Records.id(acl.id()))
+                .setResourceType(acl.resourceType())
+                .setResourceName(acl.resourceName())
+                .setPatternType(acl.patternType())
+                .setPrincipal(acl.principal())
+                .setHost(acl.host())
+                .setOperation(acl.operation())
+                .setPermission(acl.permissionType());
     }
 
     private static MetadataRecord token(KraftDelegationToken token) {
-        DelegationTokenRecord ours = DelegationTokenRecord.newBuilder().setOwner(token.owner()).setRequester(token.requester()).addAllRenewers(token.renewers())
-                .setIssuedMs(token.issueTimestamp()).setMaxMs(token.maxTimestamp()).setExpiryMs(token.expirationTimestamp()).build();
+        DelegationTokenRecord ours = DelegationTokenRecord.newBuilder()
+                .setOwner(token.owner())
+                .setRequester(token.requester())
+                .addAllRenewers(token.renewers())
+                .setIssuedMs(token.issueTimestamp())
+                .setMaxMs(token.maxTimestamp())
+                .setExpiryMs(token.expirationTimestamp())
+                .build();
         return token(token.tokenId(), Base64.getEncoder().encodeToString(ours.toByteArray()));
     }
 

@@ -48,8 +48,14 @@ public final class KraftLog {
     public static StoredMetadata read(Disk disk, Path folder, OfflineController controller) throws IOException {
         try {
             return new KraftLog(disk, new KraftReplay(controller.replay())).read(folder);
-        } catch (MalformedMessageException | MalformedRecordException | UnsupportedVersionException | IllegalStateException e) {
-            throw new Failure("The metadata in %s cannot be read: %s. If Apache Kafka up to 4.4 wrote it, put another controller's copy of this folder in its place.".formatted(folder, e.getMessage()), e);
+        } catch (MalformedMessageException
+                | MalformedRecordException
+                | UnsupportedVersionException
+                | IllegalStateException e) {
+            throw new Failure(
+                    "The metadata in %s cannot be read: %s. If Apache Kafka up to 4.4 wrote it, put another controller's copy of this folder in its place."
+                            .formatted(folder, e.getMessage()),
+                    e);
         }
     }
 
@@ -69,7 +75,8 @@ public final class KraftLog {
             }
         }
         LogFolder log = LogFolder.read(disk, folder);
-        for (long base : log.bases().tailSet(Objects.requireNonNullElse(log.bases().floor(stored.getEndOffset()), 0L))) {
+        for (long base :
+                log.bases().tailSet(Objects.requireNonNullElse(log.bases().floor(stored.getEndOffset()), 0L))) {
             each(log.file(base, SegmentFiles.LOG), base == log.bases().last(), this::follow);
         }
         return stored.addAllRecords(replay.snapshot()).build();
@@ -94,8 +101,11 @@ public final class KraftLog {
         int read = file.read(rest, position);
         RecordBatchView batch = new RecordBatchView();
         for (int at = 1; at + BatchFormat.RECORDS <= read; at++) {
-            if (batch.wrap(rest, at).magic() == BatchFormat.CURRENT_MAGIC && batch.baseOffset() >= 0
-                    && batch.sizeInBytes() >= BatchFormat.RECORDS && batch.sizeInBytes() <= read - at && batch.isCrcValid()) {
+            if (batch.wrap(rest, at).magic() == BatchFormat.CURRENT_MAGIC
+                    && batch.baseOffset() >= 0
+                    && batch.sizeInBytes() >= BatchFormat.RECORDS
+                    && batch.sizeInBytes() <= read - at
+                    && batch.isCrcValid()) {
                 return true;
             }
         }
@@ -105,7 +115,8 @@ public final class KraftLog {
     private void follow(RecordBatchView batch) {
         long due = stored.getEndOffset();
         if (batch.baseOffset() > due) {
-            throw new IllegalStateException("offsets %d to %d are in no snapshot or segment".formatted(due, batch.baseOffset() - 1));
+            throw new IllegalStateException(
+                    "offsets %d to %d are in no snapshot or segment".formatted(due, batch.baseOffset() - 1));
         }
         if (batch.nextOffset() > due && batch.leaderEpoch() >= stored.getEpoch()) {
             take(batch, due);
@@ -124,7 +135,9 @@ public final class KraftLog {
                 replay.accept(new WireReader(value));
             } else if (key != null && key.getShort(key.position() + Short.BYTES) == VOTERS) {
                 stored.clearVoters();
-                VotersRecord.read(new WireReader(value), (short) 0).voters().forEach(voter -> stored.addVoters(voter.voterId()));
+                VotersRecord.read(new WireReader(value), (short) 0)
+                        .voters()
+                        .forEach(voter -> stored.addVoters(voter.voterId()));
             }
         });
     }

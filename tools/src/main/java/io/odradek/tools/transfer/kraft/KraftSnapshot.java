@@ -38,7 +38,8 @@ public final class KraftSnapshot {
         this.file = file;
     }
 
-    public static void write(Disk disk, Path folder, List<MetadataRecord> records, @Nullable Voters voters) throws IOException {
+    public static void write(Disk disk, Path folder, List<MetadataRecord> records, @Nullable Voters voters)
+            throws IOException {
         disk.createDirectories(folder);
         Path path = folder.resolve(String.format(Locale.ROOT, "%020d-%010d.checkpoint", records.size(), EPOCH));
         try (DiskFile file = disk.open(path, Disk.Mode.CREATE)) {
@@ -56,15 +57,26 @@ public final class KraftSnapshot {
 
     private void voters(Voters voters) throws IOException {
         control(KRAFT_VERSION, new KRaftVersionRecord(VERSION, (short) 1));
-        control(KraftLog.VOTERS, new VotersRecord(VERSION, voters.all.voters().stream()
-                .map(voter -> new VotersRecord.Voter(voter.id(), voter.directoryId(), List.of(new VotersRecord.Endpoint(voters.listener, voter.host(), voter.port())),
-                        new VotersRecord.KRaftVersionFeature((short) 0, (short) 1))).toList()));
+        control(
+                KraftLog.VOTERS,
+                new VotersRecord(
+                        VERSION,
+                        voters.all.voters().stream()
+                                .map(voter -> new VotersRecord.Voter(
+                                        voter.id(),
+                                        voter.directoryId(),
+                                        List.of(new VotersRecord.Endpoint(voters.listener, voter.host(), voter.port())),
+                                        new VotersRecord.KRaftVersionFeature((short) 0, (short) 1)))
+                                .toList()));
     }
 
     private void metadata(List<MetadataRecord> records) throws IOException {
-        boolean eligibleLeaders = records.stream().anyMatch(record -> isFeature(record, "eligible.leader.replicas.version"));
-        List<MetadataRecord> ordered = records.stream().filter(record -> !isFeature(record, "kraft.version"))
-                .sorted(Comparator.comparing(record -> !isFeature(record, "metadata.version"))).toList();
+        boolean eligibleLeaders =
+                records.stream().anyMatch(record -> isFeature(record, "eligible.leader.replicas.version"));
+        List<MetadataRecord> ordered = records.stream()
+                .filter(record -> !isFeature(record, "kraft.version"))
+                .sorted(Comparator.comparing(record -> !isFeature(record, "metadata.version")))
+                .toList();
         for (MetadataRecord record : ordered) {
             append(new BatchBuilder().add(0, null, ToKraft.write(record, eligibleLeaders)));
         }
@@ -77,7 +89,15 @@ public final class KraftSnapshot {
     private void control(short type, Message message) throws IOException {
         ByteBuffer value = ByteBuffer.allocate(message.size(VERSION));
         message.write(new WireWriter(value), VERSION);
-        append(new BatchBuilder().control().add(0, ByteBuffer.allocate(2 * Short.BYTES).putShort(VERSION).putShort(type).flip(), value.flip()));
+        append(new BatchBuilder()
+                .control()
+                .add(
+                        0,
+                        ByteBuffer.allocate(2 * Short.BYTES)
+                                .putShort(VERSION)
+                                .putShort(type)
+                                .flip(),
+                        value.flip()));
     }
 
     private void append(BatchBuilder batch) throws IOException {

@@ -45,31 +45,72 @@ final class ToKraft {
     /** @param eligibleLeaders whether the cluster has that feature */
     static ByteBuffer write(MetadataRecord record, boolean eligibleLeaders) throws IOException {
         return switch (record.getRecordCase()) {
-            case FEATURE -> framed(KraftFeatureLevel.TYPE, 0, new KraftFeatureLevel(record.getFeature().getName(), (short) record.getFeature().getLevel()));
+            case FEATURE ->
+                framed(
+                        KraftFeatureLevel.TYPE,
+                        0,
+                        new KraftFeatureLevel(record.getFeature().getName(), (short)
+                                record.getFeature().getLevel()));
             case BROKER_REGISTRATION -> broker(record.getBrokerRegistration());
-            case TOPIC -> framed(KraftTopic.TYPE, 0, new KraftTopic(record.getTopic().getName(), Records.id(record.getTopic().getTopicId())));
+            case TOPIC ->
+                framed(
+                        KraftTopic.TYPE,
+                        0,
+                        new KraftTopic(
+                                record.getTopic().getName(),
+                                Records.id(record.getTopic().getTopicId())));
             case PARTITION -> partition(record.getPartition(), eligibleLeaders);
             case CONFIG -> config(record.getConfig());
-            case PRODUCER_IDS -> framed(KraftProducerIds.TYPE, 0, new KraftProducerIds(-1, -1, record.getProducerIds().getNextProducerId()));
+            case PRODUCER_IDS ->
+                framed(
+                        KraftProducerIds.TYPE,
+                        0,
+                        new KraftProducerIds(-1, -1, record.getProducerIds().getNextProducerId()));
             case CLIENT_QUOTA -> quota(record.getClientQuota());
             case SCRAM -> scram(record.getScram());
             case ACL -> acl(record.getAcl());
-            case CLUSTER, BROKER_CHANGE, UNREGISTER_BROKER, REMOVE_TOPIC, PARTITION_CHANGE, REMOVE_ACL, RECORD_NOT_SET ->
+            case CLUSTER,
+                    BROKER_CHANGE,
+                    UNREGISTER_BROKER,
+                    REMOVE_TOPIC,
+                    PARTITION_CHANGE,
+                    REMOVE_ACL,
+                    RECORD_NOT_SET ->
                 throw new IllegalArgumentException("no plan has a record " + record.getRecordCase());
         };
     }
 
     private static ByteBuffer broker(BrokerRegistrationRecord broker) {
-        return framed(KraftRegisterBroker.TYPE, WITH_LOG_DIRS, KraftRegisterBroker.builder().brokerId(broker.getBrokerId())
-                .brokerEpoch(broker.getBrokerEpoch()).rack(null).fenced(true).logDirs(ids(broker.getLogDirsList())).build());
+        return framed(
+                KraftRegisterBroker.TYPE,
+                WITH_LOG_DIRS,
+                KraftRegisterBroker.builder()
+                        .brokerId(broker.getBrokerId())
+                        .brokerEpoch(broker.getBrokerEpoch())
+                        .rack(null)
+                        .fenced(true)
+                        .logDirs(ids(broker.getLogDirsList()))
+                        .build());
     }
 
     private static ByteBuffer partition(PartitionRecord ours, boolean eligibleLeaders) {
         List<Integer> whole = ours.getEligibleLeaderReplicasList();
-        return framed(KraftPartition.TYPE, WITH_ELIGIBLE_LEADERS, KraftPartition.builder().topicId(Records.id(ours.getTopicId())).partitionId(ours.getPartition())
-                .replicas(ours.getReplicasList()).addingReplicas(ours.getAddingReplicasList()).removingReplicas(ours.getRemovingReplicasList())
-                .isr(eligibleLeaders ? List.of() : whole).eligibleLeaderReplicas(eligibleLeaders ? whole : null)
-                .leader(ours.getLeader()).leaderEpoch(ours.getLeaderEpoch()).partitionEpoch(ours.getPartitionEpoch()).directories(ids(ours.getDirectoriesList())).build());
+        return framed(
+                KraftPartition.TYPE,
+                WITH_ELIGIBLE_LEADERS,
+                KraftPartition.builder()
+                        .topicId(Records.id(ours.getTopicId()))
+                        .partitionId(ours.getPartition())
+                        .replicas(ours.getReplicasList())
+                        .addingReplicas(ours.getAddingReplicasList())
+                        .removingReplicas(ours.getRemovingReplicasList())
+                        .isr(eligibleLeaders ? List.of() : whole)
+                        .eligibleLeaderReplicas(eligibleLeaders ? whole : null)
+                        .leader(ours.getLeader())
+                        .leaderEpoch(ours.getLeaderEpoch())
+                        .partitionEpoch(ours.getPartitionEpoch())
+                        .directories(ids(ours.getDirectoriesList()))
+                        .build());
     }
 
     private static List<UUID> ids(List<Uuid> ids) {
@@ -80,28 +121,61 @@ final class ToKraft {
         String name = config.getResourceName();
         if (name.startsWith(FromKraft.TOKEN)) {
             var token = DelegationTokenRecord.parseFrom(Base64.getDecoder().decode(config.getValue()));
-            return framed(KraftDelegationToken.TYPE, 0, new KraftDelegationToken(token.getOwner(), token.getRequester(), token.getRenewersList(),
-                    token.getIssuedMs(), token.getMaxMs(), token.getExpiryMs(), name.substring(FromKraft.TOKEN.length())));
+            return framed(
+                    KraftDelegationToken.TYPE,
+                    0,
+                    new KraftDelegationToken(
+                            token.getOwner(),
+                            token.getRequester(),
+                            token.getRenewersList(),
+                            token.getIssuedMs(),
+                            token.getMaxMs(),
+                            token.getExpiryMs(),
+                            name.substring(FromKraft.TOKEN.length())));
         }
         Matcher other = OF_OTHER_TYPE.matcher(name);
-        return framed(KraftConfig.TYPE, 0, other.matches()
-                ? new KraftConfig(Byte.parseByte(other.group(1)), other.group(2), config.getKey(), config.getValue())
-                : new KraftConfig((byte) config.getResourceType(), name, config.getKey(), config.getValue()));
+        return framed(
+                KraftConfig.TYPE,
+                0,
+                other.matches()
+                        ? new KraftConfig(
+                                Byte.parseByte(other.group(1)), other.group(2), config.getKey(), config.getValue())
+                        : new KraftConfig((byte) config.getResourceType(), name, config.getKey(), config.getValue()));
     }
 
     private static ByteBuffer quota(ClientQuotaRecord quota) {
-        var entity = quota.getEntityList().stream().map(part -> new KraftClientQuota.EntityData(part.getType(), part.hasName() ? part.getName() : null)).toList();
+        var entity = quota.getEntityList().stream()
+                .map(part -> new KraftClientQuota.EntityData(part.getType(), part.hasName() ? part.getName() : null))
+                .toList();
         return framed(KraftClientQuota.TYPE, 0, new KraftClientQuota(entity, quota.getKey(), quota.getValue(), false));
     }
 
     private static ByteBuffer scram(ScramRecord user) {
-        return framed(KraftUserScramCredential.TYPE, 0, new KraftUserScramCredential(user.getUser(), (byte) user.getMechanism(), user.getSalt().asReadOnlyByteBuffer(),
-                user.getStoredKey().asReadOnlyByteBuffer(), user.getServerKey().asReadOnlyByteBuffer(), user.getIterations()));
+        return framed(
+                KraftUserScramCredential.TYPE,
+                0,
+                new KraftUserScramCredential(
+                        user.getUser(),
+                        (byte) user.getMechanism(),
+                        user.getSalt().asReadOnlyByteBuffer(),
+                        user.getStoredKey().asReadOnlyByteBuffer(),
+                        user.getServerKey().asReadOnlyByteBuffer(),
+                        user.getIterations()));
     }
 
     private static ByteBuffer acl(AclRecord acl) {
-        return framed(KraftAccessControlEntry.TYPE, 0, new KraftAccessControlEntry(Records.id(acl.getId()), (byte) acl.getResourceType(), acl.getResourceName(),
-                (byte) acl.getPatternType(), acl.getPrincipal(), acl.getHost(), (byte) acl.getOperation(), (byte) acl.getPermission()));
+        return framed(
+                KraftAccessControlEntry.TYPE,
+                0,
+                new KraftAccessControlEntry(
+                        Records.id(acl.getId()),
+                        (byte) acl.getResourceType(),
+                        acl.getResourceName(),
+                        (byte) acl.getPatternType(),
+                        acl.getPrincipal(),
+                        acl.getHost(),
+                        (byte) acl.getOperation(),
+                        (byte) acl.getPermission()));
     }
 
     private static ByteBuffer framed(short type, int version, Message message) {

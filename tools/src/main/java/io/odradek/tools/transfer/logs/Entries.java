@@ -46,7 +46,10 @@ public final class Entries {
         byte magic = view.wrap(head, 0).magic();
         old = magic != BatchFormat.CURRENT_MAGIC;
         int claimed = view.sizeInBytes();
-        if (magic < 0 || magic > BatchFormat.CURRENT_MAGIC || claimed < (old ? ENTRY_BYTES_MIN : BatchFormat.RECORDS) || claimed > end - position) {
+        if (magic < 0
+                || magic > BatchFormat.CURRENT_MAGIC
+                || claimed < (old ? ENTRY_BYTES_MIN : BatchFormat.RECORDS)
+                || claimed > end - position) {
             return false;
         }
         size = claimed;
@@ -86,15 +89,27 @@ public final class Entries {
     }
 
     /** Where it begins; after the last, where that one ends. */
-    public long position() { return position; }
+    public long position() {
+        return position;
+    }
 
-    public boolean isAtEnd() { return position == end; }
+    public boolean isAtEnd() {
+        return position == end;
+    }
 
-    boolean isOld() { return old; }
+    boolean isOld() {
+        return old;
+    }
 
-    long lastOffset() { return lastOffset; }
+    long lastOffset() {
+        return lastOffset;
+    }
 
-    int epoch() { return epoch; }
+    int epoch() {
+        return epoch;
+    }
 
-    int checksum() { return checksum; }
+    int checksum() {
+        return checksum;
+    }
 }

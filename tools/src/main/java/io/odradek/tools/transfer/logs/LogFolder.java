@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
  * @param snapshots the offsets of its producer snapshots
  * @param epochs leader epochs by the offsets at which they begin
  */
-public record LogFolder(Path path, NavigableSet<Long> bases, NavigableSet<Long> snapshots, NavigableMap<Long, Integer> epochs) {
+public record LogFolder(
+        Path path, NavigableSet<Long> bases, NavigableSet<Long> snapshots, NavigableMap<Long, Integer> epochs) {
 
     static final String EPOCHS = "leader-epoch-checkpoint";
     static final String OWNER = "partition.metadata";
@@ -42,24 +43,32 @@ public record LogFolder(Path path, NavigableSet<Long> bases, NavigableSet<Long> 
         LogFolder folder = new LogFolder(path, new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
         for (Path file : disk.list(path)) {
             if (file.toString().endsWith(".swap")) {
-                throw new Failure("%s is of a compaction that was interrupted: start the old node once, which completes it, and stop it cleanly.".formatted(file));
+                throw new Failure(
+                        "%s is of a compaction that was interrupted: start the old node once, which completes it, and stop it cleanly."
+                                .formatted(file));
             }
             SegmentFiles.offset(file, SegmentFiles.LOG).ifPresent(folder.bases::add);
             SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(folder.snapshots::add);
         }
-        EPOCH.matcher(text(disk, path.resolve(EPOCHS))).results()
+        EPOCH.matcher(text(disk, path.resolve(EPOCHS)))
+                .results()
                 .forEach(line -> folder.epochs.put(Long.parseLong(line.group(2)), Integer.parseInt(line.group(1))));
         return folder;
     }
 
     private static String text(Disk disk, Path file) throws IOException {
-        return WholeFile.read(disk, file, TEXT_BYTES_MAX).map(bytes -> StandardCharsets.UTF_8.decode(bytes).toString()).orElse("");
+        return WholeFile.read(disk, file, TEXT_BYTES_MAX)
+                .map(bytes -> StandardCharsets.UTF_8.decode(bytes).toString())
+                .orElse("");
     }
 
     /** Empty before Apache Kafka 2.8. */
     public Optional<UUID> topicId(Disk disk) throws IOException {
-        return TOPIC_ID.matcher(text(disk, path.resolve(OWNER))).results().map(id -> KafkaUuid.parse(id.group(1)))
-                .filter(id -> !KafkaUuid.isReserved(id)).findFirst();
+        return TOPIC_ID.matcher(text(disk, path.resolve(OWNER)))
+                .results()
+                .map(id -> KafkaUuid.parse(id.group(1)))
+                .filter(id -> !KafkaUuid.isReserved(id))
+                .findFirst();
     }
 
     public Path file(long base, String suffix) {
@@ -78,15 +87,20 @@ public record LogFolder(Path path, NavigableSet<Long> bases, NavigableSet<Long> 
     /** Where the last batch begins that the segment's index knows. */
     int lastIndexed(Disk disk, long base) throws IOException {
         return lastEntry(disk, file(base, SegmentFiles.OFFSET_INDEX), OFFSET_ENTRY_BYTES)
-                .map(entry -> Math.max(0, entry.getInt(Integer.BYTES))).orElse(0);
+                .map(entry -> Math.max(0, entry.getInt(Integer.BYTES)))
+                .orElse(0);
     }
 
     /** Whether both are there and were closed: an open index of Apache Kafka ends in megabytes of zeros. */
     boolean hasIndexes(Disk disk, long base) throws IOException {
         Path offsets = file(base, SegmentFiles.OFFSET_INDEX);
         return disk.exists(offsets)
-                && lastEntry(disk, offsets, OFFSET_ENTRY_BYTES).filter(entry -> entry.getLong(0) == 0).isEmpty()
-                && lastEntry(disk, file(base, SegmentFiles.TIME_INDEX), TIME_ENTRY_BYTES).filter(entry -> entry.getLong(0) > 0).isPresent();
+                && lastEntry(disk, offsets, OFFSET_ENTRY_BYTES)
+                        .filter(entry -> entry.getLong(0) == 0)
+                        .isEmpty()
+                && lastEntry(disk, file(base, SegmentFiles.TIME_INDEX), TIME_ENTRY_BYTES)
+                        .filter(entry -> entry.getLong(0) > 0)
+                        .isPresent();
     }
 
     private static Optional<ByteBuffer> lastEntry(Disk disk, Path index, int bytes) throws IOException {
@@ -96,7 +110,9 @@ public record LogFolder(Path path, NavigableSet<Long> bases, NavigableSet<Long> 
         try (DiskFile file = disk.open(index, Disk.Mode.READ)) {
             ByteBuffer entry = ByteBuffer.allocate(bytes);
             long entries = file.size() / bytes;
-            return entries > 0 && file.read(entry, (entries - 1) * bytes) == bytes ? Optional.of(entry) : Optional.empty();
+            return entries > 0 && file.read(entry, (entries - 1) * bytes) == bytes
+                    ? Optional.of(entry)
+                    : Optional.empty();
         }
     }
 }

@@ -70,7 +70,8 @@ public final class LogSurvey {
 
     /** From this segment on nothing is believed of a log that was not closed. */
     static long firstUnflushed(LogFolder folder, long recoveryPoint) {
-        return Objects.requireNonNullElse(folder.bases().floor(recoveryPoint), folder.bases().first());
+        return Objects.requireNonNullElse(
+                folder.bases().floor(recoveryPoint), folder.bases().first());
     }
 
     /** Whether all from that position on is sound. */
@@ -81,7 +82,8 @@ public final class LogSurvey {
             while (entries.next() && entries.lastOffset() >= replica.getEndOffset() && entries.isSound()) {
                 if (entries.isOld()) {
                     epochs.headMap(entries.lastOffset(), true).clear();
-                } else if (entries.epoch() > (epochs.isEmpty() ? -1 : epochs.lastEntry().getValue())) {
+                } else if (entries.epoch()
+                        > (epochs.isEmpty() ? -1 : epochs.lastEntry().getValue())) {
                     // The file of epochs is written later than the log.
                     long start = entries.bytes().getLong(BatchFormat.BASE_OFFSET);
                     epochs.tailMap(start, true).clear();
@@ -97,8 +99,10 @@ public final class LogSurvey {
         replica.setStartOffset(Math.max(replica.getStartOffset(), folder.bases().first()));
         replica.setEndOffset(Math.max(replica.getEndOffset(), replica.getStartOffset()));
         Map<Long, Integer> begun = epochs.headMap(replica.getEndOffset(), true);
-        begun.entrySet().stream().skip(Math.max(0, begun.size() - EPOCHS_TOLD))
-                .forEach(start -> replica.addEpochs(EpochStart.newBuilder().setOffset(start.getKey()).setEpoch(start.getValue())));
+        begun.entrySet().stream()
+                .skip(Math.max(0, begun.size() - EPOCHS_TOLD))
+                .forEach(start -> replica.addEpochs(
+                        EpochStart.newBuilder().setOffset(start.getKey()).setEpoch(start.getValue())));
         for (long base : folder.bases()) {
             try (DiskFile file = folder.open(disk, base)) {
                 replica.setBytes(replica.getBytes() + file.size());

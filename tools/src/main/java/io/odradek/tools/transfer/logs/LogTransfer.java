@@ -31,7 +31,11 @@ import java.util.UUID;
 public final class LogTransfer {
 
     /** How a segment gets there. */
-    public enum Way { LINKED, COPIED, CONVERTED }
+    public enum Way {
+        LINKED,
+        COPIED,
+        CONVERTED
+    }
 
     /**
      * @param replica as surveyed
@@ -39,7 +43,7 @@ public final class LogTransfer {
      * @param copyFrom segments that reach beyond it are not shared: either cluster may truncate them
      * @param forApache which knows neither pins nor copying on write
      */
-    public record Order(Path from, StoredReplica replica,  UUID topicId, long end, long copyFrom, boolean forApache) {}
+    public record Order(Path from, StoredReplica replica, UUID topicId, long end, long copyFrom, boolean forApache) {}
 
     /**
      * @param open the original's file is longer, or would grow if its broker ran again
@@ -67,7 +71,9 @@ public final class LogTransfer {
     }
 
     private void look(long base, long next) throws IOException {
-        boolean trusted = next <= end && (order.replica.getClean() || base < LogSurvey.firstUnflushed(from, order.replica.getRecoveryPoint()));
+        boolean trusted = next <= end
+                && (order.replica.getClean()
+                        || base < LogSurvey.firstUnflushed(from, order.replica.getRecoveryPoint()));
         try (DiskFile file = from.open(disk, base)) {
             long bytes = trusted || next < end ? file.size() : bytesBelowEnd(file, base);
             if (bytes == 0 && (!pieces.isEmpty() || base == end)) {
@@ -94,12 +100,19 @@ public final class LogTransfer {
 
     /** Of the original's segments that go this way. */
     public long bytes(Way way) {
-        return pieces.stream().filter(piece -> piece.way == way).mapToLong(Piece::bytes).sum();
+        return pieces.stream()
+                .filter(piece -> piece.way == way)
+                .mapToLong(Piece::bytes)
+                .sum();
     }
 
-    public long startOffset() { return Math.min(end, order.replica.getStartOffset()); }
+    public long startOffset() {
+        return Math.min(end, order.replica.getStartOffset());
+    }
 
-    public long endOffset() { return end; }
+    public long endOffset() {
+        return end;
+    }
 
     /** All of it is durable on return. */
     public void run(Path to) throws IOException {
@@ -117,11 +130,15 @@ public final class LogTransfer {
         }
         Map<Long, Integer> epochs = from.epochs().headMap(end);
         StringBuilder lines = new StringBuilder("0\n" + epochs.size() + "\n");
-        epochs.forEach((offset, epoch) -> lines.append(epoch).append(' ').append(offset).append('\n'));
+        epochs.forEach((offset, epoch) ->
+                lines.append(epoch).append(' ').append(offset).append('\n'));
         write(to.resolve(LogFolder.EPOCHS), lines.toString());
         // The last line feed tells whose a folder is.
-        write(to.resolve(LogFolder.OWNER), "version: 0\ntopic_id: " + KafkaUuid.print(order.topicId) + (order.forApache ? "" : "\n"));
-        for (String empty : List.of(SegmentFiles.LOG, SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.IMPORTED)) {
+        write(
+                to.resolve(LogFolder.OWNER),
+                "version: 0\ntopic_id: " + KafkaUuid.print(order.topicId) + (order.forApache ? "" : "\n"));
+        for (String empty :
+                List.of(SegmentFiles.LOG, SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.IMPORTED)) {
             disk.open(SegmentFiles.of(to, end, empty), Disk.Mode.CREATE).close();
         }
         recover(to, trustedTo);
@@ -160,11 +177,14 @@ public final class LogTransfer {
 
     /** The broker's own recovery makes the indexes and the producers' state that are missing. */
     private void recover(Path to, long trustedTo) throws IOException {
-        PartitionLog log = PartitionLog.open(disk, to, LogConfig.DEFAULT, new OpenInfo(false, trustedTo, startOffset()), System.currentTimeMillis());
+        PartitionLog log = PartitionLog.open(
+                disk, to, LogConfig.DEFAULT, new OpenInfo(false, trustedTo, startOffset()), System.currentTimeMillis());
         long found = log.logEndOffset();
         log.close(true);
         if (found != end) {
-            throw new Failure("%s is damaged at offset %d, and should reach %d. Put another replica's folder in its place, or move it away, and survey again.".formatted(order.from, found, end));
+            throw new Failure(
+                    "%s is damaged at offset %d, and should reach %d. Put another replica's folder in its place, or move it away, and survey again."
+                            .formatted(order.from, found, end));
         }
     }
 
@@ -181,7 +201,10 @@ public final class LogTransfer {
         try {
             Files.createLink(target, source.toRealPath());
         } catch (FileSystemException e) {
-            throw new Failure("No hard link can be made (%s). Run this as the owner of the files, with both directories under one mount, or add --copy.".formatted(e.getMessage()), e);
+            throw new Failure(
+                    "No hard link can be made (%s). Run this as the owner of the files, with both directories under one mount, or add --copy."
+                            .formatted(e.getMessage()),
+                    e);
         }
     }
 

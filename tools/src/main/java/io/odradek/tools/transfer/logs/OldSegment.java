@@ -80,7 +80,10 @@ final class OldSegment {
             }
             return made;
         } catch (MalformedRecordException e) {
-            throw new Failure("%s cannot be converted at offset %d: %s. Put another replica's folder in the place of this one, or move it away, and survey again.".formatted(source, nextOffset, e.getMessage()), e);
+            throw new Failure(
+                    "%s cannot be converted at offset %d: %s. Put another replica's folder in the place of this one, or move it away, and survey again."
+                            .formatted(source, nextOffset, e.getMessage()),
+                    e);
         }
     }
 
@@ -125,7 +128,12 @@ final class OldSegment {
             if (messages.offset() < nextOffset) {
                 throw new MalformedRecordException("offsets go back to " + messages.offset());
             }
-            batch.addAt(Math.toIntExact(messages.offset() - first), messages.timestamp(), messages.key(), messages.value(), List.of());
+            batch.addAt(
+                    Math.toIntExact(messages.offset() - first),
+                    messages.timestamp(),
+                    messages.key(),
+                    messages.value(),
+                    List.of());
             nextOffset = messages.offset() + 1;
         }
         return batch.build();

@@ -42,25 +42,47 @@ public final class ClusterPlan {
     private final List<MetadataRecord> records;
 
     /** @param before the old cluster's metadata, as a snapshot */
-    public ClusterPlan(SortedMap<Integer, Inventory> nodes, List<MetadataRecord> before, OfflineController controller, Findings findings) {
+    public ClusterPlan(
+            SortedMap<Integer, Inventory> nodes,
+            List<MetadataRecord> before,
+            OfflineController controller,
+            Findings findings) {
         this.nodes = nodes;
         this.findings = findings;
         this.fingerprint = fingerprint(nodes.values(), before);
-        nodes.forEach((id, node) -> node.getReplicasList().forEach(replica -> stored.computeIfAbsent(name(replica), _ -> new TreeMap<>()).put(id, replica)));
-        List<ConfigRecord> settings = before.stream().filter(MetadataRecord::hasConfig).map(MetadataRecord::getConfig).toList();
-        settings.stream().filter(one -> one.getKey().equals("cleanup.policy") && one.getValue().contains("compact")).forEach(one -> compacted.add(one.getResourceName()));
+        nodes.forEach((id, node) -> node.getReplicasList()
+                .forEach(replica -> stored.computeIfAbsent(name(replica), _ -> new TreeMap<>())
+                        .put(id, replica)));
+        List<ConfigRecord> settings = before.stream()
+                .filter(MetadataRecord::hasConfig)
+                .map(MetadataRecord::getConfig)
+                .toList();
+        settings.stream()
+                .filter(one ->
+                        one.getKey().equals("cleanup.policy") && one.getValue().contains("compact"))
+                .forEach(one -> compacted.add(one.getResourceName()));
 
         OfflineController.Replay after = controller.replay();
-        // From now on only the cluster's value counts. Where it had none, it gets the brokers', not that of a new controller.
-nodes.values().stream().mapToInt(Inventory::getMinInsyncReplicas).filter(least -> least > 0).max()
-.ifPresent(least -> after.accept(Records.config(Records.BROKER, "", "min.insync.replicas", Integer.toString(least))));
-Settings.taken(settings, controller, findings).forEach(after::accept);
-        nodes.values().stream().filter(node -> node.getLogDirs() > 0).map(this::broker).forEach(after::accept);
+        // From now on only the cluster's value counts. Where it had none, it gets the brokers', not that of a new
+        // controller.
+        nodes.values().stream()
+                .mapToInt(Inventory::getMinInsyncReplicas)
+                .filter(least -> least > 0)
+                .max()
+                .ifPresent(least -> after.accept(
+                        Records.config(Records.BROKER, "", "min.insync.replicas", Integer.toString(least))));
+        Settings.taken(settings, controller, findings).forEach(after::accept);
+        nodes.values().stream()
+                .filter(node -> node.getLogDirs() > 0)
+                .map(this::broker)
+                .forEach(after::accept);
         String topic = "";
         for (MetadataRecord record : before) {
             topic = record.hasTopic() ? record.getTopic().getName() : topic;
             if (record.hasPartition()) {
-                after.accept(MetadataRecord.newBuilder().setPartition(partition(topic, record.getPartition())).build());
+                after.accept(MetadataRecord.newBuilder()
+                        .setPartition(partition(topic, record.getPartition()))
+                        .build());
             } else if (!record.hasConfig() && !record.hasBrokerRegistration() && !record.hasCluster()) {
                 after.accept(record);
             }
@@ -75,12 +97,15 @@ Settings.taken(settings, controller, findings).forEach(after::accept);
     private static String fingerprint(Collection<Inventory> nodes, List<MetadataRecord> before) {
         StringBuilder all = new StringBuilder();
         nodes.forEach(node -> all.append(UUID.nameUUIDFromBytes(node.toByteArray())));
-        all.append(UUID.nameUUIDFromBytes(MetadataBatch.newBuilder().addAllRecords(before).build().toByteArray()));
+        all.append(UUID.nameUUIDFromBytes(
+                MetadataBatch.newBuilder().addAllRecords(before).build().toByteArray()));
         return KafkaUuid.print(Records.derived(all.toString()));
     }
 
     private MetadataRecord broker(Inventory node) {
-        BrokerRegistrationRecord.Builder broker = BrokerRegistrationRecord.newBuilder().setBrokerId(node.getNodeId()).setFenced(true);
+        BrokerRegistrationRecord.Builder broker = BrokerRegistrationRecord.newBuilder()
+                .setBrokerId(node.getNodeId())
+                .setFenced(true);
         for (int place = 0; place < node.getLogDirs(); place++) {
             broker.addLogDirs(Records.id(directoryId(node.getNodeId(), place)));
         }
@@ -89,12 +114,22 @@ Settings.taken(settings, controller, findings).forEach(after::accept);
 
     private PartitionRecord partition(String topic, PartitionRecord old) {
         SortedMap<Integer, StoredReplica> replicas = replicas(topic, old);
-        int epoch = replicas.values().stream().mapToInt(ReplicaChoice::lastBegun).reduce(old.getLeaderEpoch(), Math::max);
-        PartitionRecord.Builder partition = old.toBuilder().clearIsr().clearEligibleLeaderReplicas().clearLastKnownElr().clearDirectories()
-                .clearLeaderRecoveryState().setLeader(-1).setLeaderEpoch(epoch + 1).setPartitionEpoch(0);
+        int epoch =
+                replicas.values().stream().mapToInt(ReplicaChoice::lastBegun).reduce(old.getLeaderEpoch(), Math::max);
+        PartitionRecord.Builder partition = old.toBuilder()
+                .clearIsr()
+                .clearEligibleLeaderReplicas()
+                .clearLastKnownElr()
+                .clearDirectories()
+                .clearLeaderRecoveryState()
+                .setLeader(-1)
+                .setLeaderEpoch(epoch + 1)
+                .setPartitionEpoch(0);
         for (int node : old.getReplicasList()) {
-            int place = replicas.getOrDefault(node, StoredReplica.getDefaultInstance()).getDirectory();
-            partition.addDirectories(nodes.containsKey(node) ? Records.id(directoryId(node, place)) : Uuid.getDefaultInstance());
+            int place = replicas.getOrDefault(node, StoredReplica.getDefaultInstance())
+                    .getDirectory();
+            partition.addDirectories(
+                    nodes.containsKey(node) ? Records.id(directoryId(node, place)) : Uuid.getDefaultInstance());
         }
         String name = topic + "-" + old.getPartition();
         if (replicas.isEmpty()) {
@@ -103,40 +138,62 @@ Settings.taken(settings, controller, findings).forEach(after::accept);
         }
         ReplicaChoice choice = ReplicaChoice.of(replicas, old);
         judge(name, old, choice);
-if (choice.isGuessed(replicas)) {
-findings.losses().add("%s: its replicas differ after an unclean stop, and message formats 0 and 1 cannot tell which is right".formatted(name));
-}
+        if (choice.isGuessed(replicas)) {
+            findings.losses()
+                    .add(
+                            "%s: its replicas differ after an unclean stop, and message formats 0 and 1 cannot tell which is right"
+                                    .formatted(name));
+        }
         taken.put(new Partition(topic, old.getPartition()), new Taken(Records.id(old.getTopicId()), choice));
         return partition.addAllEligibleLeaderReplicas(choice.whole()).build();
     }
 
     private SortedMap<Integer, StoredReplica> replicas(String topic, PartitionRecord partition) {
         SortedMap<Integer, StoredReplica> replicas = new TreeMap<>();
-        stored.getOrDefault(new Partition(topic, partition.getPartition()), Collections.emptySortedMap()).forEach((node, replica) -> {
-            if (partition.getReplicasList().contains(node) && (!replica.hasTopicId() || replica.getTopicId().equals(partition.getTopicId()))) {
-                // Compaction leaves gaps; without it, a gap is what a power cut took.
-                boolean lost = replica.hasGapOffset() && replica.getCleanedTo() == 0 && !compacted.contains(topic);
-                replicas.put(node, lost ? replica.toBuilder().setEndOffset(replica.getGapOffset()).build() : replica);
-            }
-        });
+        stored.getOrDefault(new Partition(topic, partition.getPartition()), Collections.emptySortedMap())
+                .forEach((node, replica) -> {
+                    if (partition.getReplicasList().contains(node)
+                            && (!replica.hasTopicId() || replica.getTopicId().equals(partition.getTopicId()))) {
+                        // Compaction leaves gaps; without it, a gap is what a power cut took.
+                        boolean lost =
+                                replica.hasGapOffset() && replica.getCleanedTo() == 0 && !compacted.contains(topic);
+                        replicas.put(
+                                node,
+                                lost
+                                        ? replica.toBuilder()
+                                                .setEndOffset(replica.getGapOffset())
+                                                .build()
+                                        : replica);
+                    }
+                });
         return replicas;
     }
 
     private void judge(String name, PartitionRecord old, ReplicaChoice choice) {
         List<Integer> inSync = ReplicaChoice.inSync(old);
         if (choice.end() < choice.watermark()) {
-            findings.losses().add("%s: records were committed up to offset %d, but the best replica ends at %d".formatted(name, choice.watermark(), choice.end()));
-        } else if (!inSync.isEmpty() && Collections.disjoint(inSync, choice.ends().keySet())) {
+            findings.losses()
+                    .add("%s: records were committed up to offset %d, but the best replica ends at %d"
+                            .formatted(name, choice.watermark(), choice.end()));
+        } else if (!inSync.isEmpty()
+                && Collections.disjoint(inSync, choice.ends().keySet())) {
             findings.losses().add("%s: only %s were in sync, and their logs are not there".formatted(name, inSync));
         } else if (inSync.isEmpty() && choice.ends().size() < old.getReplicasCount()) {
-            findings.losses().add("%s: of its nodes %s only %s have its log, and nobody knows who was in sync".formatted(name, old.getReplicasList(), choice.ends().keySet()));
+            findings.losses()
+                    .add("%s: of its nodes %s only %s have its log, and nobody knows who was in sync"
+                            .formatted(
+                                    name, old.getReplicasList(), choice.ends().keySet()));
         } else if (!choice.alike()) {
-            findings.notes().add("%s: its replicas differ; one of %s leads from offset %d, the others catch up".formatted(name, choice.whole(), choice.end()));
+            findings.notes()
+                    .add("%s: its replicas differ; one of %s leads from offset %d, the others catch up"
+                            .formatted(name, choice.whole(), choice.end()));
         }
     }
 
     /** Of all that the plan was made of. */
-    public String fingerprint() { return fingerprint; }
+    public String fingerprint() {
+        return fingerprint;
+    }
 
     /** Follows from the fingerprint, so that controllers notice a broker that went by another plan. */
     public UUID directoryId(int node, int place) {
@@ -144,17 +201,25 @@ findings.losses().add("%s: its replicas differ after an unclean stop, and messag
     }
 
     /** The new cluster's metadata, as a snapshot. */
-    public List<MetadataRecord> records() { return records; }
+    public List<MetadataRecord> records() {
+        return records;
+    }
 
     /** Empty for a log that is no replica of the cluster. */
     public Optional<Taken> of(int node, StoredReplica replica) {
-        return Optional.ofNullable(taken.get(name(replica))).filter(one -> one.choice.ends().containsKey(node));
+        return Optional.ofNullable(taken.get(name(replica)))
+                .filter(one -> one.choice.ends().containsKey(node));
     }
 
     /** All that are going to be controllers. */
     public InitialVoters voters() {
-        return new InitialVoters(nodes.values().stream().filter(Inventory::hasController)
-                .map(node -> new InitialVoters.Voter(node.getNodeId(), node.getController().getHost(), node.getController().getPort(), directoryId(node.getNodeId(), node.getMetadataDirectory())))
+        return new InitialVoters(nodes.values().stream()
+                .filter(Inventory::hasController)
+                .map(node -> new InitialVoters.Voter(
+                        node.getNodeId(),
+                        node.getController().getHost(),
+                        node.getController().getPort(),
+                        directoryId(node.getNodeId(), node.getMetadataDirectory())))
                 .toList());
     }
 }

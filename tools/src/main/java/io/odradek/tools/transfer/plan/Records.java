@@ -19,7 +19,10 @@ public final class Records {
     private Records() {}
 
     public static Uuid id(UUID id) {
-        return Uuid.newBuilder().setMost(id.getMostSignificantBits()).setLeast(id.getLeastSignificantBits()).build();
+        return Uuid.newBuilder()
+                .setMost(id.getMostSignificantBits())
+                .setLeast(id.getLeastSignificantBits())
+                .build();
     }
 
     public static UUID id(Uuid id) {
@@ -33,17 +36,26 @@ public final class Records {
     }
 
     public static MetadataRecord topic(String name, Uuid id) {
-        return MetadataRecord.newBuilder().setTopic(TopicRecord.newBuilder().setName(name).setTopicId(id)).build();
+        return MetadataRecord.newBuilder()
+                .setTopic(TopicRecord.newBuilder().setName(name).setTopicId(id))
+                .build();
     }
 
     /** @param value null removes it */
     public static MetadataRecord config(int type, String resource, String key, @Nullable String value) {
-        ConfigRecord.Builder config = ConfigRecord.newBuilder().setResourceType(type).setResourceName(resource).setKey(key);
-        return MetadataRecord.newBuilder().setConfig(value == null ? config : config.setValue(value)).build();
+        ConfigRecord.Builder config = ConfigRecord.newBuilder()
+                .setResourceType(type)
+                .setResourceName(resource)
+                .setKey(key);
+        return MetadataRecord.newBuilder()
+                .setConfig(value == null ? config : config.setValue(value))
+                .build();
     }
 
     public static MetadataRecord nextProducerId(long id) {
-        return MetadataRecord.newBuilder().setProducerIds(ProducerIdsRecord.newBuilder().setNextProducerId(id)).build();
+        return MetadataRecord.newBuilder()
+                .setProducerIds(ProducerIdsRecord.newBuilder().setNextProducerId(id))
+                .build();
     }
 
     public static QuotaEntityPart entity(String type, @Nullable String name) {

@@ -31,28 +31,41 @@ public record ReplicaChoice(SortedMap<Integer, Long> ends, long end, long waterm
         // One that is out of sync may still have more of the same: what it took with acks=1 as the leader.
         StoredReplica best = replicas.values().stream()
                 .filter(other -> lastWritten(latest) >= 0 && lastWritten(other) == lastWritten(latest))
-                .max(Comparator.comparingLong(StoredReplica::getEndOffset)).orElse(latest);
+                .max(Comparator.comparingLong(StoredReplica::getEndOffset))
+                .orElse(latest);
         SortedMap<Integer, Long> ends = new TreeMap<>();
         replicas.forEach((node, replica) -> ends.put(node, common(replica, best)));
         long end = best.getEndOffset();
-        return new ReplicaChoice(ends, end,
-                replicas.values().stream().mapToLong(StoredReplica::getHighWatermark).max().orElseThrow(),
+        return new ReplicaChoice(
+                ends,
+                end,
+                replicas.values().stream()
+                        .mapToLong(StoredReplica::getHighWatermark)
+                        .max()
+                        .orElseThrow(),
                 replicas.size() == partition.getReplicasCount()
-                        && replicas.values().stream().allMatch(one -> one.getEndOffset() == end && common(one, best) == end));
+                        && replicas.values().stream()
+                                .allMatch(one -> one.getEndOffset() == end && common(one, best) == end));
     }
 
     /** The nodes that may lead. */
     List<Integer> whole() {
-        return ends.entrySet().stream().filter(one -> one.getValue() == end).map(Map.Entry::getKey).toList();
+        return ends.entrySet().stream()
+                .filter(one -> one.getValue() == end)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Whether records were cut off that neither epochs nor final watermarks speak against. */
-boolean isGuessed(Map<Integer, StoredReplica> replicas) {
-return !replicas.values().stream().allMatch(StoredReplica::getClean) && replicas.entrySet().stream()
-.anyMatch(one -> one.getValue().getEpochsCount() == 0 && ends.getOrDefault(one.getKey(), 0L) < one.getValue().getEndOffset());
-}
+    boolean isGuessed(Map<Integer, StoredReplica> replicas) {
+        return !replicas.values().stream().allMatch(StoredReplica::getClean)
+                && replicas.entrySet().stream()
+                        .anyMatch(one -> one.getValue().getEpochsCount() == 0
+                                && ends.getOrDefault(one.getKey(), 0L)
+                                        < one.getValue().getEndOffset());
+    }
 
-static List<Integer> inSync(PartitionRecord partition) {
+    static List<Integer> inSync(PartitionRecord partition) {
         return partition.getIsrCount() > 0 ? partition.getIsrList() : partition.getEligibleLeaderReplicasList();
     }
 
@@ -64,21 +77,29 @@ static List<Integer> inSync(PartitionRecord partition) {
         List<Integer> inSync = inSync(partition);
         List<StoredReplica> trusted = replicas.entrySet().stream()
                 .filter(one -> inSync.contains(one.getKey()) || lastBegun(one.getValue()) >= partition.getLeaderEpoch())
-                .map(Map.Entry::getValue).toList();
-        long watermark = replicas.values().stream().mapToLong(StoredReplica::getHighWatermark).max().orElseThrow();
+                .map(Map.Entry::getValue)
+                .toList();
+        long watermark = replicas.values().stream()
+                .mapToLong(StoredReplica::getHighWatermark)
+                .max()
+                .orElseThrow();
         boolean enough = !inSync.isEmpty() && trusted.stream().anyMatch(one -> one.getEndOffset() >= watermark);
         return enough ? trusted : List.copyOf(replicas.values());
     }
 
     private static StoredReplica best(List<StoredReplica> replicas) {
-        // Without epochs a long log may be that of a deposed leader. Watermarks tell, where all were written at the end.
+        // Without epochs a long log may be that of a deposed leader. Watermarks tell, where all were written at the
+        // end.
         boolean closed = replicas.stream().allMatch(StoredReplica::getClean);
         Comparator<StoredReplica> byOffsets = Comparator.<StoredReplica>comparingLong(
                         one -> closed ? Math.min(one.getHighWatermark(), one.getEndOffset()) : 0)
                 .thenComparingLong(StoredReplica::getEndOffset);
-        Optional<StoredReplica> byEpochs = replicas.stream().filter(one -> one.getEpochsCount() > 0)
+        Optional<StoredReplica> byEpochs = replicas.stream()
+                .filter(one -> one.getEpochsCount() > 0)
                 .max(Comparator.comparingInt(ReplicaChoice::lastBegun).thenComparingLong(StoredReplica::getEndOffset));
-        return Stream.concat(byEpochs.stream(), replicas.stream().filter(one -> one.getEpochsCount() == 0)).max(byOffsets).orElseThrow();
+        return Stream.concat(byEpochs.stream(), replicas.stream().filter(one -> one.getEpochsCount() == 0))
+                .max(byOffsets)
+                .orElseThrow();
     }
 
     /** KIP-279, with both logs at hand. */
@@ -94,7 +115,9 @@ static List<Integer> inSync(PartitionRecord partition) {
                 return Math.min(epoch.getValue(), other);
             }
         }
-        boolean same = one.getEndOffset() == best.getEndOffset() && lastWritten(one) == lastWritten(best) && one.getLastChecksum() == best.getLastChecksum();
+        boolean same = one.getEndOffset() == best.getEndOffset()
+                && lastWritten(one) == lastWritten(best)
+                && one.getLastChecksum() == best.getLastChecksum();
         return same ? both : Math.min(one.getHighWatermark(), both);
     }
 
@@ -117,6 +140,10 @@ static List<Integer> inSync(PartitionRecord partition) {
     }
 
     static int lastBegun(StoredReplica replica) {
-        return replica.getEpochsList().stream().filter(start -> start.getOffset() <= replica.getEndOffset()).mapToInt(EpochStart::getEpoch).max().orElse(-1);
+        return replica.getEpochsList().stream()
+                .filter(start -> start.getOffset() <= replica.getEndOffset())
+                .mapToInt(EpochStart::getEpoch)
+                .max()
+                .orElse(-1);
     }
 }

@@ -19,11 +19,16 @@ final class Settings {
     /** In an order in which what was set by its present name comes later than what stands for a retired one. */
     static List<MetadataRecord> taken(List<ConfigRecord> settings, OfflineController controller, Findings findings) {
         List<MetadataRecord> taken = new ArrayList<>();
-        settings.stream().sorted(Comparator.comparing(setting -> !setting.getKey().endsWith(DIFFERENCE)))
+        settings.stream()
+                .sorted(Comparator.comparing(setting -> !setting.getKey().endsWith(DIFFERENCE)))
                 .flatMap(setting -> today(setting, findings))
-                .forEach(setting -> controller.objection(setting).ifPresentOrElse(
-                        why -> findings.leftBehind().add(name(setting) + ": " + why),
-                        () -> taken.add(MetadataRecord.newBuilder().setConfig(setting).build())));
+                .forEach(setting -> controller
+                        .objection(setting)
+                        .ifPresentOrElse(
+                                why -> findings.leftBehind().add(name(setting) + ": " + why),
+                                () -> taken.add(MetadataRecord.newBuilder()
+                                        .setConfig(setting)
+                                        .build())));
         return taken;
     }
 
@@ -32,14 +37,25 @@ final class Settings {
         String value = setting.getValue().strip();
         if (key.endsWith(DIFFERENCE)) {
             findings.notes().add(name(setting) + " becomes message.timestamp.before.max.ms and .after.max.ms");
-            return Stream.of("before", "after").map(side -> setting.toBuilder().setKey(key.replace("difference", side)).build());
+            return Stream.of("before", "after")
+                    .map(side -> setting.toBuilder()
+                            .setKey(key.replace("difference", side))
+                            .build());
         }
-        if (key.matches("(log\\.)?segment\\.bytes") && value.matches("\\d{1,7}") && Integer.parseInt(value) < SEGMENT_BYTES_MIN) {
-            findings.notes().add("%s is raised from %s to %d, the least there is".formatted(name(setting), value, SEGMENT_BYTES_MIN));
-            return Stream.of(setting.toBuilder().setValue(Integer.toString(SEGMENT_BYTES_MIN)).build());
+        if (key.matches("(log\\.)?segment\\.bytes")
+                && value.matches("\\d{1,7}")
+                && Integer.parseInt(value) < SEGMENT_BYTES_MIN) {
+            findings.notes()
+                    .add("%s is raised from %s to %d, the least there is"
+                            .formatted(name(setting), value, SEGMENT_BYTES_MIN));
+            return Stream.of(setting.toBuilder()
+                    .setValue(Integer.toString(SEGMENT_BYTES_MIN))
+                    .build());
         }
         if (key.equals("remote.storage.enable") && Boolean.parseBoolean(value)) {
-            findings.losses().add("topic %s has records in tiered storage, which cannot be read here: mirror it".formatted(setting.getResourceName()));
+            findings.losses()
+                    .add("topic %s has records in tiered storage, which cannot be read here: mirror it"
+                            .formatted(setting.getResourceName()));
             return Stream.empty();
         }
         return Stream.of(setting);
@@ -47,9 +63,13 @@ final class Settings {
 
     private static String name(ConfigRecord setting) {
         String name = setting.getResourceName();
-        String whose = setting.getResourceType() == Records.TOPIC ? "topic " + name
-                : name.isEmpty() ? "all brokers"
-                : ("broker " + name).replaceFirst("^broker 32/", "group ").replaceFirst("^broker 16/", "client metrics ");
+        String whose = setting.getResourceType() == Records.TOPIC
+                ? "topic " + name
+                : name.isEmpty()
+                        ? "all brokers"
+                        : ("broker " + name)
+                                .replaceFirst("^broker 32/", "group ")
+                                .replaceFirst("^broker 16/", "client metrics ");
         return setting.getKey() + " of " + whose;
     }
 }

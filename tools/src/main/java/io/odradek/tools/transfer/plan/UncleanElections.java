@@ -31,8 +31,15 @@ public final class UncleanElections {
         for (MetadataRecord record : plan) {
             topic = record.hasTopic() ? record.getTopic().getName() : topic;
             PartitionRecord partition = record.getPartition();
-            if (partition.getEligibleLeaderReplicasCount() < partition.getReplicasCount() && byTopic.getOrDefault(topic, byDefault)) {
-                findings.losses().add("%s-%d: only %s have all its records, and %s lets Apache Kafka elect another".formatted(topic, partition.getPartition(), partition.getEligibleLeaderReplicasList(), KEY));
+            if (partition.getEligibleLeaderReplicasCount() < partition.getReplicasCount()
+                    && byTopic.getOrDefault(topic, byDefault)) {
+                findings.losses()
+                        .add("%s-%d: only %s have all its records, and %s lets Apache Kafka elect another"
+                                .formatted(
+                                        topic,
+                                        partition.getPartition(),
+                                        partition.getEligibleLeaderReplicasList(),
+                                        KEY));
             }
         }
     }

@@ -30,14 +30,24 @@ import org.jspecify.annotations.Nullable;
 public final class Described {
 
     /** @param id null before Apache Kafka 2.8 */
-    record Topic(@Nullable UUID id, int count, Map<String, String> settings, SortedMap<Integer, PartitionRecord> partitions) {}
+    record Topic(
+            @Nullable UUID id,
+            int count,
+            Map<String, String> settings,
+            SortedMap<Integer, PartitionRecord> partitions) {}
 
-    private static final Pattern TOPIC = Pattern.compile("Topic: ?(\\S+)\\s+(?:TopicId: ?(\\S+)\\s+)?PartitionCount: ?(\\d+)\\s+ReplicationFactor: ?\\d+\\s+Configs:(.*?)(\\s+MarkedForDeletion: ?true)?");
-    private static final Pattern PARTITION = Pattern.compile("Topic: ?(\\S+)\\s+Partition: ?(\\d+)\\s+Leader: ?\\S+\\s+Replicas: ?([\\d,]+)\\s+Isr:(.*)");
-    private static final Pattern RESOURCE = Pattern.compile("Current ACLs for resource `(?:ResourcePattern\\(resourceType=(\\w+), name=(.*), patternType=(\\w+)\\)|(\\w+):(?:(LITERAL|PREFIXED):)?(.*))`:");
-    private static final Pattern ACL = Pattern.compile("\\(principal=(?<who>.*), host=(?<host>.*), operation=(?<what>\\w+), permissionType=(?<may>\\w+)\\)");
-    private static final Pattern OLDER_ACL = Pattern.compile("(?<who>.*) has (?<may>\\w+) permission for operations: (?<what>\\w+) from hosts: (?<host>.*)");
-    private static final Pattern CHATTER = Pattern.compile("|#.*|SLF4J.*|log4j:.*|(?i:warning):.*|Use --bootstrap-server instead.*|\\[\\d{4}-.*] (?:INFO|WARN) .*");
+    private static final Pattern TOPIC = Pattern.compile(
+            "Topic: ?(\\S+)\\s+(?:TopicId: ?(\\S+)\\s+)?PartitionCount: ?(\\d+)\\s+ReplicationFactor: ?\\d+\\s+Configs:(.*?)(\\s+MarkedForDeletion: ?true)?");
+    private static final Pattern PARTITION = Pattern.compile(
+            "Topic: ?(\\S+)\\s+Partition: ?(\\d+)\\s+Leader: ?\\S+\\s+Replicas: ?([\\d,]+)\\s+Isr:(.*)");
+    private static final Pattern RESOURCE = Pattern.compile(
+            "Current ACLs for resource `(?:ResourcePattern\\(resourceType=(\\w+), name=(.*), patternType=(\\w+)\\)|(\\w+):(?:(LITERAL|PREFIXED):)?(.*))`:");
+    private static final Pattern ACL = Pattern.compile(
+            "\\(principal=(?<who>.*), host=(?<host>.*), operation=(?<what>\\w+), permissionType=(?<may>\\w+)\\)");
+    private static final Pattern OLDER_ACL = Pattern.compile(
+            "(?<who>.*) has (?<may>\\w+) permission for operations: (?<what>\\w+) from hosts: (?<host>.*)");
+    private static final Pattern CHATTER = Pattern.compile(
+            "|#.*|SLF4J.*|log4j:.*|(?i:warning):.*|Use --bootstrap-server instead.*|\\[\\d{4}-.*] (?:INFO|WARN) .*");
 
     final SortedMap<String, Topic> topics = new TreeMap<>();
     final List<MetadataRecord> acls = new ArrayList<>();
@@ -50,11 +60,20 @@ public final class Described {
         for (String line : text.lines().map(String::strip).toList()) {
             number++;
             try {
-                if (!CHATTER.matcher(line).matches() && !topic(line) && !partition(line) && !resource(line) && !acl(line) && !configs.read(line)) {
-                    throw new IllegalArgumentException("it is nothing that kafka-topics.sh --describe, kafka-configs.sh --describe (without --all) or kafka-acls.sh --list prints");
+                if (!CHATTER.matcher(line).matches()
+                        && !topic(line)
+                        && !partition(line)
+                        && !resource(line)
+                        && !acl(line)
+                        && !configs.read(line)) {
+                    throw new IllegalArgumentException(
+                            "it is nothing that kafka-topics.sh --describe, kafka-configs.sh --describe (without --all) or kafka-acls.sh --list prints");
                 }
             } catch (IllegalArgumentException e) {
-                throw new Failure("%s, line %d: %s. Save the output again, or correct the line.".formatted(file, number, e.getMessage()), e);
+                throw new Failure(
+                        "%s, line %d: %s. Save the output again, or correct the line."
+                                .formatted(file, number, e.getMessage()),
+                        e);
             }
         }
     }
@@ -65,7 +84,13 @@ public final class Described {
             return false;
         }
         UUID id = topic.group(2) == null ? null : KafkaUuid.parse(topic.group(2));
-        topics.put(topic.group(1), new Topic(id == null || KafkaUuid.isReserved(id) ? null : id, Integer.parseInt(topic.group(3)), DescribedConfigs.pairs(topic.group(4)), new TreeMap<>()));
+        topics.put(
+                topic.group(1),
+                new Topic(
+                        id == null || KafkaUuid.isReserved(id) ? null : id,
+                        Integer.parseInt(topic.group(3)),
+                        DescribedConfigs.pairs(topic.group(4)),
+                        new TreeMap<>()));
         return true;
     }
 
@@ -83,8 +108,16 @@ public final class Described {
             throw new IllegalArgumentException("the partition was being moved, which has to end first");
         }
         // Who was in sync then says nothing about the moment of the stop.
-        List<Integer> replicas = Arrays.stream(partition.group(3).split(",")).map(Integer::valueOf).distinct().toList();
-        topic.partitions.put(number, PartitionRecord.newBuilder().setPartition(number).addAllReplicas(replicas).build());
+        List<Integer> replicas = Arrays.stream(partition.group(3).split(","))
+                .map(Integer::valueOf)
+                .distinct()
+                .toList();
+        topic.partitions.put(
+                number,
+                PartitionRecord.newBuilder()
+                        .setPartition(number)
+                        .addAllReplicas(replicas)
+                        .build());
         return true;
     }
 
@@ -94,9 +127,14 @@ public final class Described {
             return false;
         }
         boolean older = named.group(1) == null;
-        resource = AclRecord.newBuilder().setResourceType(constant(ResourceType.values(), named.group(older ? 4 : 1)).code())
+        resource = AclRecord.newBuilder()
+                .setResourceType(constant(ResourceType.values(), named.group(older ? 4 : 1))
+                        .code())
                 .setResourceName(named.group(older ? 6 : 2))
-                .setPatternType(constant(PatternType.values(), Objects.requireNonNullElse(named.group(older ? 5 : 3), "LITERAL")).code()).build();
+                .setPatternType(constant(
+                                PatternType.values(), Objects.requireNonNullElse(named.group(older ? 5 : 3), "LITERAL"))
+                        .code())
+                .build();
         return true;
     }
 
@@ -105,15 +143,23 @@ public final class Described {
         if (resource == null || !entry.matches()) {
             return false;
         }
-        AclRecord.Builder acl = resource.toBuilder().setPrincipal(entry.group("who")).setHost(entry.group("host"))
-                .setOperation(constant(AclOperation.values(), entry.group("what")).code()).setPermission(constant(AclPermissionType.values(), entry.group("may")).code());
+        AclRecord.Builder acl = resource.toBuilder()
+                .setPrincipal(entry.group("who"))
+                .setHost(entry.group("host"))
+                .setOperation(
+                        constant(AclOperation.values(), entry.group("what")).code())
+                .setPermission(
+                        constant(AclPermissionType.values(), entry.group("may")).code());
         acl.setId(Records.id(UUID.nameUUIDFromBytes(acl.build().toByteArray())));
         acls.add(MetadataRecord.newBuilder().setAcl(acl).build());
         return true;
     }
 
     private static <E extends Enum<E>> E constant(E[] all, String word) {
-        return Arrays.stream(all).filter(one -> !one.name().matches("UNKNOWN|ANY|MATCH") && one.name().replace("_", "").equalsIgnoreCase(word.replace("_", "")))
-                .findFirst().orElseThrow(() -> new IllegalArgumentException("no ACL has a '" + word + "'"));
+        return Arrays.stream(all)
+                .filter(one -> !one.name().matches("UNKNOWN|ANY|MATCH")
+                        && one.name().replace("_", "").equalsIgnoreCase(word.replace("_", "")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no ACL has a '" + word + "'"));
     }
 }

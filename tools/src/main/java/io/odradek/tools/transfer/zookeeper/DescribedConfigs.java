@@ -22,11 +22,14 @@ import org.jspecify.annotations.Nullable;
 /** The lines of {@code kafka-configs.sh --describe}, with {@code --bootstrap-server} or with {@code --zookeeper}. Confined. */
 final class DescribedConfigs {
 
-    private static final Pattern HEADING = Pattern.compile("Dynamic configs for (topic|broker) (\\S+) are:|Default configs? for brokers in the cluster are:");
+    private static final Pattern HEADING = Pattern.compile(
+            "Dynamic configs for (topic|broker) (\\S+) are:|Default configs? for brokers in the cluster are:");
     private static final Pattern SETTING = Pattern.compile("([\\w.-]+)=(.*?) sensitive=(true|false) synonyms=\\{.*}");
     private static final Pattern LINE = Pattern.compile("(Quota c|SCRAM credential c|C)onfigs for (.*) are(?: (.*))?");
-    private static final Pattern ENTITY = Pattern.compile("(?:the )?default ([\\w-]+)|([\\w-]+) '(.*?)'(?=, (?:the |default |client-id ')|$)");
-    private static final Pattern SCRAM = Pattern.compile("SCRAM-SHA-(256|512)=(?:salt=([^,]+),stored_key=([^,]+),server_key=([^,]+),)?iterations=(\\d+),? ?");
+    private static final Pattern ENTITY =
+            Pattern.compile("(?:the )?default ([\\w-]+)|([\\w-]+) '(.*?)'(?=, (?:the |default |client-id ')|$)");
+    private static final Pattern SCRAM = Pattern.compile(
+            "SCRAM-SHA-(256|512)=(?:salt=([^,]+),stored_key=([^,]+),server_key=([^,]+),)?iterations=(\\d+),? ?");
 
     /** Of the topics that were listed: their own settings, without those of their brokers. */
     final Map<String, Map<String, String>> topics = new TreeMap<>();
@@ -58,7 +61,12 @@ final class DescribedConfigs {
                 section.put(setting.group(1), setting.group(2));
             }
         } else if (whole.matches()) {
-            take(ENTITY.matcher(whole.group(2)).results().map(DescribedConfigs::part).toList(), Objects.requireNonNullElse(whole.group(3), ""));
+            take(
+                    ENTITY.matcher(whole.group(2))
+                            .results()
+                            .map(DescribedConfigs::part)
+                            .toList(),
+                    Objects.requireNonNullElse(whole.group(3), ""));
         } else {
             return false;
         }
@@ -87,8 +95,13 @@ final class DescribedConfigs {
             return;
         }
         SCRAM.matcher(values).results().forEach(credential -> scram(first.getName(), credential));
-        pairs(SCRAM.matcher(values).replaceAll("").replaceFirst(",$", "")).forEach((key, value) -> access.add(MetadataRecord.newBuilder()
-                .setClientQuota(ClientQuotaRecord.newBuilder().addAllEntity(entity).setKey(key).setValue(Double.parseDouble(value))).build()));
+        pairs(SCRAM.matcher(values).replaceAll("").replaceFirst(",$", ""))
+                .forEach((key, value) -> access.add(MetadataRecord.newBuilder()
+                        .setClientQuota(ClientQuotaRecord.newBuilder()
+                                .addAllEntity(entity)
+                                .setKey(key)
+                                .setValue(Double.parseDouble(value)))
+                        .build()));
     }
 
     private void scram(String user, MatchResult credential) {
@@ -96,9 +109,15 @@ final class DescribedConfigs {
             keyless.add(user);
             return;
         }
-        access.add(MetadataRecord.newBuilder().setScram(ScramRecord.newBuilder().setUser(user).setMechanism(credential.group(1).equals("256") ? 1 : 2)
-                .setSalt(bytes(credential.group(2))).setStoredKey(bytes(credential.group(3))).setServerKey(bytes(credential.group(4)))
-                .setIterations(Integer.parseInt(credential.group(5)))).build());
+        access.add(MetadataRecord.newBuilder()
+                .setScram(ScramRecord.newBuilder()
+                        .setUser(user)
+                        .setMechanism(credential.group(1).equals("256") ? 1 : 2)
+                        .setSalt(bytes(credential.group(2)))
+                        .setStoredKey(bytes(credential.group(3)))
+                        .setServerKey(bytes(credential.group(4)))
+                        .setIterations(Integer.parseInt(credential.group(5))))
+                .build());
     }
 
     private static ByteString bytes(String base64) {

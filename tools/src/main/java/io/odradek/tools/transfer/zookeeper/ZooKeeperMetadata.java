@@ -38,7 +38,8 @@ public final class ZooKeeperMetadata {
     private final OfflineController.Replay replay;
     private final Findings findings;
 
-    private ZooKeeperMetadata(String clusterId, Described described, OfflineController.Replay replay, Findings findings) {
+    private ZooKeeperMetadata(
+            String clusterId, Described described, OfflineController.Replay replay, Findings findings) {
         this.clusterId = clusterId;
         this.described = described;
         this.replay = replay;
@@ -46,10 +47,17 @@ public final class ZooKeeperMetadata {
     }
 
     /** As a snapshot. */
-    public static List<MetadataRecord> of(String clusterId, Collection<Inventory> nodes, Described described, OfflineController controller, Findings findings) {
+    public static List<MetadataRecord> of(
+            String clusterId,
+            Collection<Inventory> nodes,
+            Described described,
+            OfflineController controller,
+            Findings findings) {
         SortedMap<String, List<Held>> logs = new TreeMap<>();
         described.topics.keySet().forEach(name -> logs.put(name, new ArrayList<>()));
-        nodes.forEach(node -> node.getReplicasList().forEach(log -> logs.computeIfAbsent(log.getTopic(), _ -> new ArrayList<>()).add(new Held(node.getNodeId(), log))));
+        nodes.forEach(node -> node.getReplicasList()
+                .forEach(log -> logs.computeIfAbsent(log.getTopic(), _ -> new ArrayList<>())
+                        .add(new Held(node.getNodeId(), log))));
         ZooKeeperMetadata metadata = new ZooKeeperMetadata(clusterId, described, controller.replay(), findings);
         logs.forEach(metadata::topic);
         metadata.rest();
@@ -62,37 +70,69 @@ public final class ZooKeeperMetadata {
     }
 
     private void topic(String name, List<Held> logs) {
-        Map<Integer, List<Held>> byPartition = logs.stream().collect(Collectors.groupingBy(held -> held.log.getPartition(), TreeMap::new, Collectors.toList()));
+        Map<Integer, List<Held>> byPartition = logs.stream()
+                .collect(Collectors.groupingBy(held -> held.log.getPartition(), TreeMap::new, Collectors.toList()));
         Described.Topic topic = described.topics.get(name);
         if (topic == null) {
             topic = byDefault(name, logs, byPartition);
         }
         if (topic.partitions().size() != topic.count() || topic.count() == 0) {
-            throw new Failure("Topic %s has %d partitions, of which %d are described: save all that kafka-topics.sh --describe prints.".formatted(name, topic.count(), topic.partitions().size()));
+            throw new Failure(
+                    "Topic %s has %d partitions, of which %d are described: save all that kafka-topics.sh --describe prints."
+                            .formatted(name, topic.count(), topic.partitions().size()));
         }
         Uuid id = topic.id() != null ? Records.id(topic.id()) : id(name, logs);
         replay.accept(Records.topic(name, id));
-        int epoch = logs.stream().flatMap(held -> held.log.getEpochsList().stream()).mapToInt(EpochStart::getEpoch).max().orElse(0) + EPOCH_LEAP;
+        int epoch = logs.stream()
+                        .flatMap(held -> held.log.getEpochsList().stream())
+                        .mapToInt(EpochStart::getEpoch)
+                        .max()
+                        .orElse(0)
+                + EPOCH_LEAP;
         for (PartitionRecord partition : topic.partitions().values()) {
-            replay.accept(MetadataRecord.newBuilder().setPartition(partition.toBuilder().setTopicId(id).setLeaderEpoch(epoch)).build());
+            replay.accept(MetadataRecord.newBuilder()
+                    .setPartition(partition.toBuilder().setTopicId(id).setLeaderEpoch(epoch))
+                    .build());
         }
         for (var partition : byPartition.entrySet()) {
-            check(partition.getValue(), topic.partitions().getOrDefault(partition.getKey(), PartitionRecord.getDefaultInstance()).getReplicasList());
+            check(
+                    partition.getValue(),
+                    topic.partitions()
+                            .getOrDefault(partition.getKey(), PartitionRecord.getDefaultInstance())
+                            .getReplicasList());
         }
-        described.configs.topics.getOrDefault(name, topic.settings()).forEach((key, value) -> replay.accept(Records.config(Records.TOPIC, name, key, value)));
+        described
+                .configs
+                .topics
+                .getOrDefault(name, topic.settings())
+                .forEach((key, value) -> replay.accept(Records.config(Records.TOPIC, name, key, value)));
     }
 
     /** The description was saved before the stop, and may be out of date. */
     private void check(List<Held> logs, List<Integer> replicas) {
-        long end = logs.stream().filter(held -> replicas.contains(held.node)).mapToLong(held -> held.log.getEndOffset()).max().orElse(-1);
-        logs.stream().filter(held -> held.log.getEndOffset() > end).forEach(held -> findings.losses()
-                .add("%s-%d: node %d has more of it than the described replicas %s; describe the topics again".formatted(held.log.getTopic(), held.log.getPartition(), held.node, replicas)));
+        long end = logs.stream()
+                .filter(held -> replicas.contains(held.node))
+                .mapToLong(held -> held.log.getEndOffset())
+                .max()
+                .orElse(-1);
+        logs.stream()
+                .filter(held -> held.log.getEndOffset() > end)
+                .forEach(held -> findings.losses()
+                        .add("%s-%d: node %d has more of it than the described replicas %s; describe the topics again"
+                                .formatted(held.log.getTopic(), held.log.getPartition(), held.node, replicas)));
     }
 
     private Uuid id(String name, List<Held> logs) {
-        List<Uuid> ids = logs.stream().map(Held::log).filter(StoredReplica::hasTopicId).map(StoredReplica::getTopicId).distinct().toList();
+        List<Uuid> ids = logs.stream()
+                .map(Held::log)
+                .filter(StoredReplica::hasTopicId)
+                .map(StoredReplica::getTopicId)
+                .distinct()
+                .toList();
         if (ids.size() > 1) {
-            throw new Failure("The nodes have logs of %d different topics called %s: say which one counts, by --described with the output of kafka-topics.sh --describe.".formatted(ids.size(), name));
+            throw new Failure(
+                    "The nodes have logs of %d different topics called %s: say which one counts, by --described with the output of kafka-topics.sh --describe."
+                            .formatted(ids.size(), name));
         }
         return ids.isEmpty() ? Records.id(Records.derived(clusterId + "/" + name)) : ids.getFirst();
     }
@@ -100,31 +140,48 @@ public final class ZooKeeperMetadata {
     private Described.Topic byDefault(String name, List<Held> logs, Map<Integer, List<Held>> byPartition) {
         int count = Collections.max(byPartition.keySet()) + 1;
         if (count != byPartition.size()) {
-            throw new Failure("Topic %s is not described, and the nodes have only its partitions %s: add the node that has the others, or move these folders away if the topic was deleted.".formatted(name, byPartition.keySet()));
+            throw new Failure(
+                    "Topic %s is not described, and the nodes have only its partitions %s: add the node that has the others, or move these folders away if the topic was deleted."
+                            .formatted(name, byPartition.keySet()));
         }
         SortedMap<Integer, PartitionRecord> partitions = new TreeMap<>();
         byPartition.forEach((number, held) -> {
             List<Integer> replicas = held.stream().map(Held::node).collect(Collectors.toCollection(ArrayList::new));
             Collections.rotate(replicas, Math.floorMod(name.hashCode(), replicas.size()) + number);
-            partitions.put(number, PartitionRecord.newBuilder().setPartition(number).addAllReplicas(replicas).build());
+            partitions.put(
+                    number,
+                    PartitionRecord.newBuilder()
+                            .setPartition(number)
+                            .addAllReplicas(replicas)
+                            .build());
         });
         boolean compacted = INTERNAL.contains(name) || logs.stream().anyMatch(held -> held.log.getCleanedTo() > 0);
         if (!described.configs.topics.containsKey(name) && !INTERNAL.contains(name)) {
-            findings.leftBehind().add("the settings of topic %s, which is not described: %s".formatted(name,
-                    compacted ? "it has been compacted, and gets cleanup.policy=compact" : "the brokers' retention will delete from it"));
+            findings.leftBehind()
+                    .add("the settings of topic %s, which is not described: %s"
+                            .formatted(
+                                    name,
+                                    compacted
+                                            ? "it has been compacted, and gets cleanup.policy=compact"
+                                            : "the brokers' retention will delete from it"));
         }
         return new Described.Topic(null, count, compacted ? Map.of("cleanup.policy", "compact") : Map.of(), partitions);
     }
 
     private void rest() {
         DescribedConfigs configs = described.configs;
-        configs.brokers.forEach((broker, settings) -> settings.forEach((key, value) -> replay.accept(Records.config(Records.BROKER, broker, key, value))));
+        configs.brokers.forEach((broker, settings) ->
+                settings.forEach((key, value) -> replay.accept(Records.config(Records.BROKER, broker, key, value))));
         configs.access.forEach(replay::accept);
         described.acls.forEach(replay::accept);
         replay.accept(Records.nextProducerId(NEXT_PRODUCER_ID));
-        configs.secrets.forEach(key -> findings.leftBehind().add(key + ": its value is not shown; put it into server.properties"));
-        configs.keyless.stream().filter(user -> configs.access.stream().noneMatch(record -> record.getScram().getUser().equals(user)))
-                .forEach(user -> findings.leftBehind().add("SCRAM user %s: only kafka-configs.sh --zookeeper shows the keys".formatted(user)));
+        configs.secrets.forEach(
+                key -> findings.leftBehind().add(key + ": its value is not shown; put it into server.properties"));
+        configs.keyless.stream()
+                .filter(user -> configs.access.stream()
+                        .noneMatch(record -> record.getScram().getUser().equals(user)))
+                .forEach(user -> findings.leftBehind()
+                        .add("SCRAM user %s: only kafka-configs.sh --zookeeper shows the keys".formatted(user)));
         findings.leftBehind().add("delegation tokens, and whatever else is in ZooKeeper and in no --described file");
     }
 }

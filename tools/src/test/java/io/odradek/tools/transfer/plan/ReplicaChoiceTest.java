@@ -22,7 +22,14 @@ final class ReplicaChoiceTest {
     }
 
     private static List<Long> ends(List<Integer> inSync, StoredReplica first, StoredReplica second) {
-        return List.copyOf(ReplicaChoice.of(new TreeMap<>(Map.of(1, first, 2, second)), PartitionRecord.newBuilder().addAllIsr(inSync).setLeaderEpoch(5).build()).ends().values());
+        return List.copyOf(ReplicaChoice.of(
+                        new TreeMap<>(Map.of(1, first, 2, second)),
+                        PartitionRecord.newBuilder()
+                                .addAllIsr(inSync)
+                                .setLeaderEpoch(5)
+                                .build())
+                .ends()
+                .values());
     }
 
     @Test
@@ -47,6 +54,11 @@ final class ReplicaChoiceTest {
 
     @Test
     void aLogThatRetentionEmptiedIsAheadOfOneThatStayedBehind() {
-        assertEquals(List.of(50L, 100L), ends(List.of(), log(50, 50, 0, 0), log(100, 100).toBuilder().setStartOffset(100).build()));
+        assertEquals(
+                List.of(50L, 100L),
+                ends(
+                        List.of(),
+                        log(50, 50, 0, 0),
+                        log(100, 100).toBuilder().setStartOffset(100).build()));
     }
 }

@@ -13,9 +13,17 @@ final class UncleanElectionsTest {
 
     private static int losses(String allowed, List<Integer> whole) {
         Findings findings = new Findings();
-        UncleanElections.check(List.of(Records.topic("t", Uuid.getDefaultInstance()),
-                MetadataRecord.newBuilder().setPartition(PartitionRecord.newBuilder().addAllReplicas(List.of(1, 2)).addAllEligibleLeaderReplicas(whole)).build(),
-                Records.config(Records.TOPIC, "t", "unclean.leader.election.enable", allowed)), new Properties(), findings);
+        UncleanElections.check(
+                List.of(
+                        Records.topic("t", Uuid.getDefaultInstance()),
+                        MetadataRecord.newBuilder()
+                                .setPartition(PartitionRecord.newBuilder()
+                                        .addAllReplicas(List.of(1, 2))
+                                        .addAllEligibleLeaderReplicas(whole))
+                                .build(),
+                        Records.config(Records.TOPIC, "t", "unclean.leader.election.enable", allowed)),
+                new Properties(),
+                findings);
         return findings.losses().size();
     }
 

@@ -70,9 +70,9 @@ final class MessageEmitter {
                     .blank();
         }
         if (spec.kind() == Spec.Kind.METADATA) {
-java.line("public static final short TYPE = " + spec.apiKey() + ";").blank();
-}
-top.members();
+            java.line("public static final short TYPE = " + spec.apiKey() + ";").blank();
+        }
+        top.members();
         for (Struct inner : spec.inner()) {
             StructEmitter emitter = new StructEmitter(java, spec, inner);
             java.blank().line("public record " + inner.name() + "(" + emitter.components() + ") {");

@@ -24,17 +24,17 @@ record Spec(
         RESPONSE,
         HEADER,
         DATA,
-METADATA,
+        METADATA,
         COORDINATOR_KEY,
         COORDINATOR_VALUE;
 
         /** The part of {@code io.odradek.wire} that the message's record lives in. */
         String area() {
             return switch (this) {
-case REQUEST, RESPONSE, HEADER, DATA -> "message";
-case METADATA -> "kraft";
-case COORDINATOR_KEY, COORDINATOR_VALUE -> "coordinator";
-};
+                case REQUEST, RESPONSE, HEADER, DATA -> "message";
+                case METADATA -> "kraft";
+                case COORDINATOR_KEY, COORDINATOR_VALUE -> "coordinator";
+            };
         }
     }
 

@@ -22,10 +22,10 @@ final class SpecJar {
 
     /** All specifications by message name. */
     static SortedMap<String, JsonNode> read(Path jar) throws IOException {
-return read(jar, FOLDER);
-}
+        return read(jar, FOLDER);
+    }
 
-static SortedMap<String, JsonNode> read(Path jar, String folder) throws IOException {
+    static SortedMap<String, JsonNode> read(Path jar, String folder) throws IOException {
         SortedMap<String, JsonNode> specs = new TreeMap<>();
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : (Iterable<ZipEntry>) zip.stream().map(ZipEntry.class::cast)::iterator) {
