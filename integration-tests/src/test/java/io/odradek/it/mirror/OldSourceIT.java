@@ -22,6 +22,8 @@ class OldSourceIT {
     /** Each is the name of a topic, and its message format. */
     private static final List<String> TOPICS = List.of("0.9.0", "0.10.2", "0.11.0");
 
+    private static final String OTHER_DEFAULT = "--ignore-setting=max.message.bytes";
+
     @Test
     void groupsGoOnAtTheirRecordThereAndBack() throws Exception {
         try (var ours = ProcessCluster.start(MigrationIT.guarded("old-source", 1));
@@ -63,8 +65,8 @@ class OldSourceIT {
                     "old->new.enabled = false",
                     "new->old.enabled = true",
                     "old.producer.enable.idempotence = false"))) {
-                System.out.println(back.switchOver("--execute", "--wait=60").ok());
-                assertSays(0, back.verify(), "600 equal records, 3 group positions");
+                System.out.println(back.switchOver("--execute", "--wait=60", OTHER_DEFAULT).ok());
+                assertSays(0, back.verify(OTHER_DEFAULT), "600 equal records, 3 group positions");
             }
             TOPICS.forEach(topic -> useTopic(old, old.bootstrap(), topic, 2));
         }

@@ -181,7 +181,7 @@ final class Handover implements Change {
                 .map(e -> new AlterConfigOp(new ConfigEntry(e.getKey(), e.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
         target.await(
-                "set %s of %s (--ignore-setting leaves a key as it is)"
+                "set %s of %s (use that cluster's kafka-configs.sh, or --ignore-setting)"
                         .formatted(topic.lackingSettings(), topic.targetName()),
                 target.admin()
                         .incrementalAlterConfigs(
