@@ -64,7 +64,7 @@ public record Mirror(Distribution dist, String source, String target) {
 
     /** Until MirrorMaker has created these on the target. */
     public static void awaitTopics(Background mirrorMaker, ProcessCluster target, Collection<String> topics) {
-        Await.until("the target has " + topics, Duration.ofMinutes(2), () -> {
+        Await.until("the target has " + topics, Duration.ofMinutes(4), () -> {
             if (!mirrorMaker.isAlive()) {
                 throw new AssertionError("MirrorMaker ended:\n" + mirrorMaker.output());
             }

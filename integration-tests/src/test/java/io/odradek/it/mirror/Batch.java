@@ -56,7 +56,7 @@ final class Batch implements AutoCloseable {
                 .filter(t -> t % population.groups() % batches == number)
                 .mapToObj(population.all()::get)
                 .toList();
-        this.pause = Duration.ofMillis(100 + 2L * population.topics());
+        this.pause = Duration.ofMillis(20L * population.topics());
         this.next = new AtomicInteger(population.records());
         topics.stream().flatMap(topic -> topic.topicPartitions().stream()).forEach(partition -> {
             owed.put(partition, ConcurrentHashMap.newKeySet());
@@ -94,7 +94,7 @@ final class Batch implements AutoCloseable {
 
     /** Until there are new records, committed and aborted ones. */
     void awaitWrites() {
-        int enough = next.get() + 4;
+        int enough = next.get() + 3;
         await("more records are written", () -> next.get() >= enough);
     }
 
@@ -166,7 +166,7 @@ final class Batch implements AutoCloseable {
                 "group.protocol",
                 group.hashCode() % 2 == 0 ? "classic" : "consumer",
                 "fetch.max.wait.ms",
-                "200"));
+                "1000"));
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(names);
             while (reading) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "connect-mirror-maker.sh", description = "Runs Apache's MirrorMaker 2.")
 public final class MirrorMakerStart extends Tool {
-    private static final String PATIENCE_MS = "15000";
+    private static final String PATIENCE_MS = "30000";
 
     @Parameters(paramLabel = "mm2.properties", description = "The configuration.")
     private Path file = Path.of("");
@@ -70,6 +71,10 @@ public final class MirrorMakerStart extends Tool {
                 }
                 topics.put(cluster, side.topics());
             } catch (Failure e) {
+                // A slow answer must not let a flow slip past the check of its direction.
+                if (e.getCause() instanceof TimeoutException && flows.stream().anyMatch(settings::isResumable)) {
+                    throw e;
+                }
                 // MirrorMaker may get through with settings or plug-ins that only it knows.
                 err().println(e.getMessage() + ". MirrorMaker starts without that cluster checked.");
             }
