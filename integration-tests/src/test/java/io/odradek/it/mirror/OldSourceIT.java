@@ -65,7 +65,8 @@ class OldSourceIT {
                     "old->new.enabled = false",
                     "new->old.enabled = true",
                     "old.producer.enable.idempotence = false"))) {
-                System.out.println(back.switchOver("--execute", "--wait=60", OTHER_DEFAULT).ok());
+                System.out.println(
+                        back.switchOver("--execute", "--wait=60", OTHER_DEFAULT).ok());
                 assertSays(0, back.verify(OTHER_DEFAULT), "600 equal records, 3 group positions");
             }
             TOPICS.forEach(topic -> useTopic(old, old.bootstrap(), topic, 2));
