@@ -122,10 +122,7 @@ final class Moves {
         System.out.println(Command.script(Distribution.underTest(), "kafka-verify-mirror.sh", line)
                 .within(PATIENCE)
                 .run()
-                .ok()
-                .lines()
-                .toList()
-                .getLast());
+                .ok());
     }
 
     static Map<Path, String> files(ProcessCluster cluster) throws IOException {
