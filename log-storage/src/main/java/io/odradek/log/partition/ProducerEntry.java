@@ -124,6 +124,10 @@ final class ProducerEntry {
     }
 
     void add(Batch batch) {
+        if (count > 0 && Sequences.isUpTo(lastSequence(), batch.firstSequence())) {
+            // A leader that had forgotten the producer let it begin anew: numbers of before will be used again.
+            count = 0;
+        }
         if (count == 0) {
             runStart = batch.firstSequence();
         } else if (Sequences.minus(batch.lastSequence, runStart) > RUN_MAX) {

@@ -494,6 +494,22 @@ abstract class LogConformance {
     }
 
     @Test
+    void aProducerThatWasForgottenAndBeganAnewIsNotTakenForOneThatRepeats() throws IOException {
+        PartitionLog log = open();
+        for (int i = 0; i < 3; i++) {
+            log.appendAsLeader(Batches.from(9, 0, i, "old" + i), 0, 0);
+        }
+        log.expireProducers(Long.MAX_VALUE / 2);
+        log.appendAsLeader(Batches.from(9, 0, 0, "new0"), 0, 0);
+        // Who reads the log, as a follower does, too, sees both beginnings.
+        log.close(false);
+        log = open();
+        assertEquals(new AppendOutcome.Duplicate(3, 3, -1), log.appendAsLeader(Batches.from(9, 0, 0, "new0"), 0, 0));
+        assertInstanceOf(AppendOutcome.Appended.class, log.appendAsLeader(Batches.from(9, 0, 1, "new1"), 0, 0));
+        log.close(true);
+    }
+
+    @Test
     void aSequenceWrapsAround() throws IOException {
         PartitionLog log = open();
         log.appendAsLeader(Batches.from(9, 0, Integer.MAX_VALUE - 1, "a", "b", "c"), 0, 0);
