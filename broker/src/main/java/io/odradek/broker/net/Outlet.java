@@ -3,6 +3,7 @@ package io.odradek.broker.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.ReferenceCountUtil;
+import io.odradek.broker.tls.Tls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -13,9 +14,6 @@ import java.util.ArrayDeque;
  * to the connection's loop.
  */
 final class Outlet {
-    /** Four records of TLS. */
-    private static final int PORTION_BYTES = 64 << 10;
-
     private final boolean encrypts;
     private final ArrayDeque<Object> waiting = new ArrayDeque<>(0);
     private long sentOfFirst;
@@ -63,7 +61,7 @@ final class Outlet {
     }
 
     private ByteBuf portion(ChannelHandlerContext context, ReadableRegion region) throws IOException {
-        int bytes = (int) Math.min(PORTION_BYTES, region.count() - sentOfFirst);
+        int bytes = (int) Math.min(Tls.PORTION_BYTES, region.count() - sentOfFirst);
         ByteBuf buffer = context.alloc().directBuffer(bytes, bytes);
         try {
             while (buffer.isWritable()) {

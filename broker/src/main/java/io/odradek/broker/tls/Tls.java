@@ -15,6 +15,12 @@ import javax.net.ssl.SSLParameters;
  * are on the disk now. Thread-safe.
  */
 public final class Tls {
+    /**
+     * So much of an answer is encrypted into one buffer: eight records of TLS, which with their headers and tags still fit two of the
+     * largest segments that TCP hands on.
+     */
+    public static final int PORTION_BYTES = 127 << 10;
+
     private final TlsSettings settings;
     private final KeyRing<Contexts> ring;
 
@@ -34,7 +40,9 @@ public final class Tls {
 
     /** For a connection that came in. */
     public SslHandler accept(ByteBufAllocator allocator) {
-        return ring.current().accepting.newHandler(allocator);
+        SslHandler handler = ring.current().accepting.newHandler(allocator);
+        handler.setWrapDataSize(PORTION_BYTES);
+        return handler;
     }
 
     /** For a connection to another broker. */
