@@ -31,7 +31,9 @@ trap 'rm -f "$all" "$dir/keytool.log"' EXIT
 # Whoever was interrupted has left some, with another password.
 rm -f "$all" "$dir"/node-*.p12
 
-key -genkeypair -alias signer -dname CN=Signer -ext bc:c -keyalg EC -validity 3650
+# Left to itself keytool takes P-384, which makes every handshake dearer on both sides.
+kind=(-keyalg EC -groupname secp256r1 -validity 3650)
+key -genkeypair -alias signer -dname CN=Signer -ext bc:c "${kind[@]}"
 key -exportcert -rfc -alias signer -file "$dir/signer.pem"
 : > "$dir/users"
 n=0
@@ -41,7 +43,7 @@ for hosts in "$@"; do
   for host in ${hosts//,/ }; do
     if [[ $host == *:* || $host =~ ^[0-9.]+$ ]]; then names+=,ip:$host; else names+=,dns:$host; fi
   done
-  key -genkeypair -alias "node-$n" -signer signer -dname "CN=node-$n" -ext "san=${names#,}" -keyalg EC -validity 3650
+  key -genkeypair -alias "node-$n" -signer signer -dname "CN=node-$n" -ext "san=${names#,}" "${kind[@]}"
   "$keytool" -importkeystore -srckeystore "$all" -srcstorepass:env KEYS_PASSWORD -srcalias "node-$n" \
     -destkeystore "$dir/node-$n.p12" -deststoretype PKCS12 -deststorepass:env KEYS_PASSWORD > "$dir/keytool.log" 2>&1 || { cat "$dir/keytool.log" >&2; die "keytool failed."; }
   password=$(secret)

@@ -9,6 +9,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.odradek.broker.tls.Tls;
 import io.odradek.broker.tls.TlsException;
 import java.nio.channels.ClosedChannelException;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +45,12 @@ final class TlsGreeting extends ChannelInboundHandlerAdapter {
     }
 
     private void name(ChannelHandlerContext context) {
-        SslHandler handler = context.pipeline().get(SslHandler.class);
+        SSLEngine engine = context.pipeline().get(SslHandler.class).engine();
+        if (!engine.getNeedClientAuth() && !engine.getWantClientAuth()) {
+            return; // That nobody has shown a certificate would be told by an exception.
+        }
         try {
-            tls.keys().user(handler.engine().getSession()).ifPresent(authentication::certified);
+            tls.keys().user(engine.getSession()).ifPresent(authentication::certified);
         } catch (TlsException e) {
             refuse(context, String.valueOf(e.getMessage()));
         }
