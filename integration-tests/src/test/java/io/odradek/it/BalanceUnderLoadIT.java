@@ -3,14 +3,17 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.tools.balance.BalanceCommand;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -23,7 +26,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 final class BalanceUnderLoadIT {
     private static final long PAUSE_NANOS = 1_000_000;
-    private static final int CALM_SECONDS = 25;
+    private static final int WARMING_SECONDS = 25;
+
+    /** Logs are checkpointed once a minute: a shorter time might go without. */
+    private static final int CALM_SECONDS = 60;
 
     @Test
     void aSkewedClusterBecomesEven() throws Exception {
@@ -34,17 +40,24 @@ final class BalanceUnderLoadIT {
                         cluster.client(Map.of()), new ByteArraySerializer(), new ByteArraySerializer())) {
             var topic = new SkewedTopic(cluster, Integer.getInteger("balance.partitions"));
             topic.create();
-            write("warming up", producer, topic, after(CALM_SECONDS));
+            write("warming up", producer, topic, after(WARMING_SECONDS));
             write("calm before", producer, topic, after(CALM_SECONDS));
-            var balance = new ToolCall(
-                    new BalanceCommand(),
-                    cluster,
-                    ("--execute --sample-seconds 2 " + System.getProperty("balance.options", "")).split(" "));
+            var balance = CompletableFuture.supplyAsync(balancer(cluster)::run);
             write("balancing", producer, topic, balance::isDone);
 
-            System.out.print(balance.result().ok());
+            System.out.print(balance.get().ok());
             topic.awaitEven();
         }
+    }
+
+    /** A process of its own, whose collections do not stop the producer, and which yields the cores as if it ran elsewhere. */
+    private static Command balancer(ProcessCluster cluster) {
+        var words = new ArrayList<>(List.of(
+                "-n", "19", cluster.distribution().script("kafka-balance.sh").toString()));
+        words.addAll(List.of("--bootstrap-server", cluster.bootstrap(), "--execute", "--sample-seconds", "2"));
+        words.addAll(List.of(
+                System.getProperty("balance.options", "--throttle 10MiB").split(" ")));
+        return Command.of("nice", words.toArray(String[]::new)).within(Duration.ofHours(1));
     }
 
     private static Supplier<Boolean> after(int seconds) {
@@ -55,7 +68,8 @@ final class BalanceUnderLoadIT {
     /** Latency counts from when a record was due, so that a stall also costs those that it kept from being sent. */
     private static void write(
             String phase, KafkaProducer<byte[], byte[]> producer, SkewedTopic topic, Supplier<Boolean> over) {
-        Queue<Long> latencies = new ConcurrentLinkedQueue<>();
+        // Told by the producer's one thread, and read after its flush.
+        LongStream.Builder latencies = LongStream.builder();
         var random = new Random(1);
         long begun = System.nanoTime();
         int sent = 0;
@@ -71,9 +85,9 @@ final class BalanceUnderLoadIT {
                     });
         }
         producer.flush();
-        assertEquals(sent, latencies.size(), "acknowledged");
         double[] ms =
-                latencies.stream().mapToDouble(nanos -> nanos / 1e6).sorted().toArray();
+                latencies.build().mapToDouble(nanos -> nanos / 1e6).sorted().toArray();
+        assertEquals(sent, ms.length, "acknowledged");
         System.out.printf(
                 "BalanceUnderLoadIT: %s, %.0f s: p50 %.1f ms, p99 %.1f ms, longest %.0f ms; then sizes %.1f %%, leaders %.1f %% from even%n",
                 phase,
