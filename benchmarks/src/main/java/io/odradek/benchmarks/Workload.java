@@ -12,6 +12,7 @@ enum Workload {
     LATENCY,
     TRANSACTIONS,
     SECURE,
+    QUOTA,
     PARTITIONS,
     ADMIN,
     OUTAGE,
@@ -30,6 +31,7 @@ enum Workload {
             case LATENCY -> new LatencyBenchmark(options.seconds);
             case TRANSACTIONS -> new TransactionsBenchmark(options.seconds);
             case SECURE -> new SecureBenchmark(options.seconds);
+            case QUOTA -> new QuotaBenchmark();
             case PARTITIONS -> new PartitionsBenchmark(options.seconds);
             case ADMIN -> new AdminBenchmark();
             case OUTAGE -> new OutageBenchmark();
