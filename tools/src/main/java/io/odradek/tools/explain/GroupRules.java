@@ -3,6 +3,7 @@ package io.odradek.tools.explain;
 import io.odradek.tools.explain.facts.Facts;
 import io.odradek.tools.explain.facts.Group;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -84,9 +85,14 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     private boolean handsOver() {
         return hasSameMembers()
                 && !before.members().equals(now.members())
-                && now.members().stream()
-                        .noneMatch(
-                                member -> member.revoking() && before.members().contains(member));
+                && Collections.disjoint(behind(before), behind(now));
+    }
+
+    private static List<String> behind(Group group) {
+        return group.members().stream()
+                .filter(Group.Member::behind)
+                .map(Group.Member::id)
+                .toList();
     }
 
     private boolean keepsOwner(TopicPartition partition) {
@@ -141,7 +147,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
 
     private Finding rebalancing() {
         List<Group.Member> holding =
-                now.members().stream().filter(Group.Member::revoking).toList();
+                now.members().stream().filter(Group.Member::behind).toList();
 
         String opening = "Group %s was rebalancing in both samples, %s apart.".formatted(now.id(), window());
         String members = commands.of("consumer-groups", "--describe --members --verbose --group ?", now.id());
@@ -160,7 +166,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                                 opening,
                                 holding.isEmpty()
                                         ? "Its members: " + Words.some(now.members()) + "."
-                                        : "Partitions have not been given up by " + Words.some(holding) + "."),
+                                        : "The new assignment has not been taken up by " + Words.some(holding) + "."),
                 "Find the member that is busy or blocked (a thread dump shows it), and restart it.",
                 members);
     }

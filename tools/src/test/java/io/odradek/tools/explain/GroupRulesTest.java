@@ -87,8 +87,8 @@ final class GroupRulesTest {
                 Sketch.alarms(sketch.answers().group("g")));
     }
 
-    private static Group.Member member(String id, boolean revoking, TopicPartition... assigned) {
-        return new Group.Member(id, "worker", "host", Set.of(assigned), revoking);
+    private static Group.Member member(String id, boolean behind, TopicPartition... assigned) {
+        return new Group.Member(id, "worker", "host", Set.of(assigned), behind);
     }
 
     /** The log ends at 50. */
@@ -112,6 +112,15 @@ final class GroupRulesTest {
         assertEquals(List.of("members-changing", "members-changing"), alarms(holding, others, 50));
         Sample givenUp = of(true, read, member("a", false), member("b", false));
         assertEquals(List.of("", ""), alarms(holding, givenUp, 50));
+    }
+
+    @Test
+    void aBlockedMemberThatHearsOfARebalanceBetweenTheSamplesHoldsItUp() {
+        var unread = Map.of(partition, 10L);
+        var other = new TopicPartition("other", 0);
+        Sample untold = of(true, unread, member("a", true, partition, other), member("b", false));
+        Sample told = of(true, unread, member("a", true, partition), member("b", false));
+        assertEquals(List.of("rebalance-stuck!", "rebalance-stuck!"), alarms(untold, told, 50));
     }
 
     @Test

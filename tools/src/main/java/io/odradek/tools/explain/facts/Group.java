@@ -16,9 +16,9 @@ public record Group(String id, boolean rebalancing, List<Member> members, Map<To
     }
 
     /**
-     * @param revoking whether it still holds partitions that it was told to give up (KIP-848)
+     * @param behind whether it has yet to hear of the group's newest assignment, or to give up what that takes from it (KIP-848)
      */
-    public record Member(String id, String client, String host, Set<TopicPartition> assigned, boolean revoking) {
+    public record Member(String id, String client, String host, Set<TopicPartition> assigned, boolean behind) {
         public Member {
             assigned = Set.copyOf(assigned);
         }

@@ -82,21 +82,20 @@ record GroupSource(Admin admin, Asking asking) {
                 group.groupId(),
                 REBALANCING.contains(group.groupState()),
                 group.members().stream()
-                        .map(GroupSource::member)
+                        .map(member ->
+                                member(member, group.targetAssignmentEpoch().orElse(0)))
                         .sorted(Comparator.comparing(Group.Member::id))
                         .toList(),
                 committed);
     }
 
-    private static Group.Member member(MemberDescription member) {
-        Set<TopicPartition> assigned = member.assignment().topicPartitions();
+    /** What a member was told to give up is no longer listed as its own: only its epoch tells that it has not. */
+    private static Group.Member member(MemberDescription member, int targetEpoch) {
         return new Group.Member(
                 member.consumerId(),
                 member.clientId(),
                 member.host().replaceFirst("^/", ""),
-                assigned,
-                member.targetAssignment()
-                        .filter(target -> !target.topicPartitions().containsAll(assigned))
-                        .isPresent());
+                member.assignment().topicPartitions(),
+                member.memberEpoch().orElse(targetEpoch) < targetEpoch);
     }
 }
