@@ -54,8 +54,9 @@ final class Roster {
                 java("0.10.2.2", "0.10.2.2", with(OLD_JAVA, PLAIN_MESSAGES)),
                 java("0.11.0.3", "0.11.0.3", with(OLD_JAVA, TRANSACTIONS, SEALED)),
                 java("1.1.1", "1.1.1", with(OLD_JAVA, TRANSACTIONS, SEALED)),
-                java("2.0.1", "2.0.1", with(OLD_JAVA, TRANSACTIONS, SEALED)),
-                java("2.8.2", "2.8.2", ALL),
+                // These two cannot log in on Java 25: they ask for Subject.getSubject.
+                java("2.0.1", "2.0.1", with(OLD_JAVA, TRANSACTIONS)),
+                java("2.8.2", "2.8.2", with(OLD_JAVA, TRANSACTIONS, ZSTD)),
                 java("3.9.1", "3.9.1", ALL),
                 java("4.4.0", "4.4.0", ALL),
                 java("4.4.0-consumer", "4.4.0, `group.protocol=consumer`", ALL),
@@ -131,7 +132,8 @@ final class Roster {
                         "platformatic-kafka",
                         "",
                         NODE,
-                        Set.of(CONSUME, GROUP, TRANSACTIONS, SHOWS_ABORTED, ACKS_SINGLY, SEALED),
+                        // Not SEALED: under ACLs its transactions need a broker's rights.
+                        Set.of(CONSUME, GROUP, TRANSACTIONS, SHOWS_ABORTED, ACKS_SINGLY),
                         "zstd"),
                 new Client(
                         "node-rdkafka",
