@@ -23,8 +23,16 @@ public interface Disk {
         /** The file must exist. */
         READ_WRITE,
         /** The file is created when missing. */
-        CREATE
+        CREATE,
+        /**
+         * The file must exist. It is only written, in whole blocks of {@link #BLOCK_BYTES} from a
+         * buffer on the heap or one that is aligned as well, and synced at once: so it may go past
+         * the page cache.
+         */
+        BLOCKS
     }
+
+    int BLOCK_BYTES = 4096;
 
     DiskFile open(Path path, Mode mode) throws IOException;
 

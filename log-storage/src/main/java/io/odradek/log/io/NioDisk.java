@@ -5,12 +5,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operating system's files, by way of {@link FileChannel}. Thread-safe: it has no state.
@@ -27,16 +29,32 @@ public final class NioDisk implements Disk {
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
         try {
-            return new NioFile(path, channel(path, mode));
+            FileChannel direct = mode == Mode.BLOCKS ? direct(path) : null;
+            return new NioFile(path, direct == null ? channel(path, mode) : direct, direct != null);
         } catch (FileSystemException e) {
             throw SystemErrors.named(path, e);
+        }
+    }
+
+    /** One system call then writes and flushes. Null where the file system cannot, or has larger blocks. */
+    private static @Nullable FileChannel direct(Path path) {
+        try {
+            // By name, for the compiler warns of the class, and a trimmed Java may not have it.
+            var direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+            return BLOCK_BYTES % Files.getFileStore(path).getBlockSize() == 0
+                    ? FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, direct)
+                    : null;
+        } catch (IOException | ReflectiveOperationException | UnsupportedOperationException | ArithmeticException e) {
+            return null;
         }
     }
 
     private static FileChannel channel(Path path, Mode mode) throws IOException {
         return switch (mode) {
             case READ -> FileChannel.open(path, StandardOpenOption.READ);
-            case READ_WRITE -> FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            case READ_WRITE, BLOCKS -> FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
             case CREATE ->
                 FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
         };

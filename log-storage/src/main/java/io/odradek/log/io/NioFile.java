@@ -19,10 +19,15 @@ final class NioFile implements DiskFile {
 
     private final Path path;
     private final FileChannel channel;
+    private final boolean writesAreDurable;
     private final Object gatherLock = new Object();
     private long channelPosition;
 
-    NioFile(Path path, FileChannel channel) {
+    /**
+     * @param writesAreDurable whether the channel flushes with every write
+     */
+    NioFile(Path path, FileChannel channel, boolean writesAreDurable) {
+        this.writesAreDurable = writesAreDurable;
         this.path = path;
         this.channel = channel;
     }
@@ -107,7 +112,9 @@ final class NioFile implements DiskFile {
     @Override
     public void sync() throws IOException {
         try {
-            channel.force(false);
+            if (!writesAreDurable) {
+                channel.force(false);
+            }
         } catch (IOException e) {
             throw syncFailed(path, e);
         }

@@ -2,10 +2,14 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.Piece;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +19,25 @@ import org.jspecify.annotations.Nullable;
  * shard, which also makes its result visible there.
  */
 public final class FlushTask {
-
     private final Disk disk;
     private final Path directory;
-    private final long endOffset;
-    private final boolean checkpoint;
-    private final long truncations;
+    private final @Nullable Journal journal;
+    private final Reach reach;
     private final List<SharedFile> files;
     private final Beside beside;
+    private final @Nullable Piece piece;
     private boolean synced;
+    private boolean journaled;
     private boolean ran;
     private @Nullable IOException failure;
+
+    /**
+     * How the log was when the flush began.
+     *
+     * @param truncations how many there had been
+     * @param checkpoint whether recovery is to begin at this end
+     */
+    record Reach(long endOffset, JournalTicket.Place end, long truncations, boolean checkpoint) {}
 
     /**
      * What is to be written beside the log itself.
@@ -39,39 +51,70 @@ public final class FlushTask {
             List<Path> directories,
             @Nullable List<EpochHistory.Entry> epochs,
             long epochVersion,
-            @Nullable ByteBuffer producers) {}
+            @Nullable ByteBuffer producers,
+            JournalTicket.Change ticket) {
+        static final Beside NOTHING = new Beside(List.of(), null, 0, null, JournalTicket.Change.NONE);
+    }
 
-    /** Takes over one hold on each of {@code files}. */
-    FlushTask(
-            Disk disk,
-            Path directory,
-            long endOffset,
-            boolean checkpoint,
-            long truncations,
-            List<SharedFile> files,
-            Beside beside) {
-        this.disk = disk;
-        this.directory = directory;
-        this.endOffset = endOffset;
-        this.checkpoint = checkpoint;
-        this.truncations = truncations;
+    /**
+     * Takes over one hold on each of {@code files}.
+     *
+     * @param piece all that is to be made durable, where the journal would take it
+     */
+    FlushTask(LogParts log, Reach reach, List<SharedFile> files, Beside beside, @Nullable Piece piece) {
+        this.disk = log.disk;
+        this.directory = log.directory;
+        this.journal = log.ticket.journal();
+        this.reach = reach;
         this.files = files;
         this.beside = beside;
+        this.piece = piece;
     }
 
     /** Everything below this offset is durable once the task has run. */
     public long endOffset() {
-        return endOffset;
+        return reach.endOffset;
     }
 
     /** Whether there is nothing to write: {@link #run} returns at once. */
     public boolean isEmpty() {
-        return files.isEmpty() && beside.directories.isEmpty() && beside.epochs == null && beside.producers == null;
+        return files.isEmpty()
+                && beside.directories.isEmpty()
+                && beside.epochs == null
+                && beside.producers == null
+                && beside.ticket.unsynced() == null;
+    }
+
+    /** The journal that would take it; null where the log's own files have to be synced. */
+    public @Nullable Journal journal() {
+        return piece == null ? null : journal;
     }
 
     /**
-     * Syncs. Never throws: {@link PartitionLog#completeFlush} reports a failure, on the shard. Call
-     * it once.
+     * Runs tasks of one {@link #journal} by a single flush, in place of {@link #run}. Those for
+     * which it has no room are left to that: see {@link #hasRun}.
+     */
+    public static void runTogether(Journal journal, List<FlushTask> tasks) {
+        List<Piece> pieces = new ArrayList<>(tasks.size());
+        for (FlushTask task : tasks) {
+            pieces.add(Objects.requireNonNull(task.piece));
+        }
+        try {
+            for (FlushTask task : tasks.subList(0, journal.write(pieces))) {
+                task.journaled = true;
+                task.ran = true;
+            }
+        } catch (IOException e) {
+            for (FlushTask task : tasks) {
+                task.failure = e;
+                task.ran = true;
+            }
+        }
+    }
+
+    /**
+     * Syncs the log's own files. Never throws: {@link PartitionLog#completeFlush} reports a failure,
+     * on the shard. Call it once.
      */
     public void run() {
         try {
@@ -79,6 +122,10 @@ public final class FlushTask {
                 file.file().sync();
             }
             synced = true;
+            beside.ticket.run(disk, directory);
+            if (journal != null) {
+                journal.requireSound();
+            }
             if (beside.epochs != null) {
                 EpochCheckpoint.save(disk, directory, beside.epochs);
             }
@@ -86,12 +133,31 @@ public final class FlushTask {
                 disk.syncDirectory(changed);
             }
             if (beside.producers != null) {
-                ProducerSnapshots.prepare(disk, directory, endOffset, beside.producers);
+                ProducerSnapshots.prepare(disk, directory, reach.endOffset, beside.producers);
             }
         } catch (IOException e) {
             failure = e;
+            if (journal != null && LogException.categoryOf(e) == LogException.Category.FAILED) {
+                journal.halt(e);
+            }
         }
         ran = true;
+    }
+
+    public boolean hasRun() {
+        return ran;
+    }
+
+    boolean isJournaled() {
+        return journaled;
+    }
+
+    JournalTicket.Place end() {
+        return reach.end;
+    }
+
+    JournalTicket.Change ticketChange() {
+        return beside.ticket;
     }
 
     /** Whether the log itself is on the disk, whatever became of the files beside it. */
@@ -104,11 +170,11 @@ public final class FlushTask {
     }
 
     boolean isCheckpoint() {
-        return checkpoint;
+        return reach.checkpoint;
     }
 
     long truncations() {
-        return truncations;
+        return reach.truncations;
     }
 
     boolean hasSnapshot() {
@@ -121,10 +187,6 @@ public final class FlushTask {
 
     long epochVersion() {
         return beside.epochVersion;
-    }
-
-    boolean hasRun() {
-        return ran;
     }
 
     @Nullable

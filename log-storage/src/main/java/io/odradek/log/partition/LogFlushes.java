@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.journal.Piece;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,18 +25,36 @@ final class LogFlushes {
 
     /** See {@link PartitionLog#beginFlush}. */
     FlushTask beginFlush() throws LogException {
-        return begin(false);
+        return begin(false, true);
     }
 
     /** See {@link PartitionLog#beginCheckpoint}. */
     FlushTask beginCheckpoint() throws LogException {
-        return begin(true);
+        return begin(true, true);
+    }
+
+    /** Before a clean close: the log's own files have everything, and it has no ticket. */
+    void last() throws LogException {
+        if (needsFlush() || parts.offsets.recoveryPoint() < end()) {
+            FlushTask task = begin(true, false);
+            task.run();
+            completeFlush(task);
+        }
+        try {
+            parts.ticket.giveBack(parts.segments.active());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "close");
+        }
     }
 
     /** See {@link PartitionLog#needsFlush}. */
     boolean needsFlush() {
-        return end() > parts.offsets.flushed()
-                || parts.truncation.isPending()
+        return end() > parts.offsets.flushed() || hasMoreThanRecords();
+    }
+
+    /** What no journal can make durable. */
+    private boolean hasMoreThanRecords() {
+        return parts.truncation.isPending()
                 || !parts.dirty.sealed.isEmpty()
                 || !parts.dirty.directories.isEmpty()
                 || !parts.epochs.isSaved();
@@ -46,38 +65,54 @@ final class LogFlushes {
         return inFlight != null;
     }
 
-    private FlushTask begin(boolean checkpoint) throws LogException {
+    /**
+     * @param goesOn whether more may be appended afterwards
+     */
+    private FlushTask begin(boolean checkpoint, boolean goesOn) throws LogException {
         parts.health.requireUsable();
-        Invariants.check(inFlight == null, "a flush is under way: " + parts.directory);
-        long end = end();
-        boolean snapshot = checkpoint && !parts.snapshots.has(end);
-        List<SharedFile> files = new ArrayList<>();
+        Invariants.check(inFlight == null, "a flush of a log is under way");
+        Segment active = parts.segments.active();
+        var reach = new FlushTask.Reach(end(), JournalTicket.Place.endOf(active), parts.truncation.count(), checkpoint);
         try {
-            for (Segment sealed : parts.dirty.sealed) {
-                files.addAll(sealed.filesForCheckpoint());
-            }
-            if (snapshot || parts.truncation.isPending()) {
-                files.addAll(parts.segments.active().filesForCheckpoint());
-                parts.dirty.directories.add(parts.directory); // index files may be new
-            } else if (end > parts.offsets.flushed()) {
-                files.add(parts.segments.active().sharedFile());
-            }
+            Piece piece = checkpoint || hasMoreThanRecords() ? null : parts.ticket.piece(active);
+            FlushTask task = piece == null
+                    ? ofOwnFiles(active, reach, goesOn)
+                    : new FlushTask(
+                            parts, reach, List.of(active.sharedFile().retain()), FlushTask.Beside.NOTHING, piece);
+            inFlight = task;
+            return task;
         } catch (IOException e) {
             throw parts.health.failed(e, "flush the indexes of");
         }
+    }
+
+    private FlushTask ofOwnFiles(Segment active, FlushTask.Reach reach, boolean goesOn) throws IOException {
+        boolean snapshot = reach.checkpoint() && !parts.snapshots.has(reach.endOffset());
+        boolean written = reach.endOffset() > parts.offsets.flushed();
+        List<SharedFile> files = new ArrayList<>();
+        for (Segment sealed : parts.dirty.sealed) {
+            files.addAll(sealed.filesForCheckpoint());
+        }
+        if (snapshot || parts.truncation.isPending()) {
+            files.addAll(active.filesForCheckpoint());
+            parts.dirty.directories.add(parts.directory); // index files may be new
+        } else if (written || parts.ticket.isOnlyInJournal(active)) {
+            files.add(active.sharedFile());
+        }
         files.forEach(SharedFile::retain);
-        boolean epochs = !parts.epochs.isSaved();
+        JournalTicket.Change change = parts.ticket.change(active, parts.truncation.isPending(), written && goesOn);
+        if (change.touchesNames()) {
+            parts.dirty.directories.add(parts.directory);
+        }
         var beside = new FlushTask.Beside(
                 List.copyOf(parts.dirty.directories),
-                epochs ? parts.epochs.entries() : null,
+                parts.epochs.isSaved() ? null : parts.epochs.entries(),
                 parts.epochs.version(),
-                snapshot ? ProducerSnapshot.encode(parts.producers) : null);
-        FlushTask task =
-                new FlushTask(parts.disk, parts.directory, end, checkpoint, parts.truncation.count(), files, beside);
+                snapshot ? ProducerSnapshot.encode(parts.producers) : null,
+                change);
         parts.dirty.sealed.clear();
         parts.dirty.directories.clear();
-        inFlight = task;
-        return task;
+        return new FlushTask(parts, reach, files, beside, null);
     }
 
     /** See {@link PartitionLog#completeFlush}. */
@@ -89,6 +124,9 @@ final class LogFlushes {
         try {
             task.release();
             if (failure != null) {
+                if (LogException.categoryOf(failure) == LogException.Category.FULL) {
+                    parts.ticket.discard(task.ticketChange());
+                }
                 throw failure;
             }
             if (!parts.health.isUsable()) {
@@ -101,6 +139,13 @@ final class LogFlushes {
             if (current) {
                 parts.truncation.settled();
                 parts.offsets.flushedTo(task.endOffset());
+            }
+            if (!current) {
+                parts.ticket.discard(task.ticketChange());
+            } else if (task.isJournaled()) {
+                parts.ticket.journaled(task.end());
+            } else {
+                parts.ticket.synced(task.end(), task.ticketChange());
             }
             if (task.isCheckpoint()) {
                 completeCheckpoint(task, current);

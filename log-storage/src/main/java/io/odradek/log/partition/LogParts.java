@@ -1,6 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class LogParts {
     final LogOffsets offsets = new LogOffsets();
     final LogHealth health;
     final CleanedMark cleaned;
+    final JournalTicket ticket;
     final Truncation truncation;
 
     /** {@link PartitionLog#reconfigure} exchanges it. */
@@ -30,13 +32,14 @@ final class LogParts {
     @Nullable
     SegmentSwap swap;
 
-    LogParts(Disk disk, Path directory, LogConfig config) {
+    LogParts(Disk disk, Path directory, LogConfig config, @Nullable Journal journal) {
         this.disk = disk;
         this.directory = directory;
         this.config = config;
         this.health = new LogHealth(directory);
         this.cleaned = new CleanedMark(disk, directory);
-        this.truncation = new Truncation(disk, directory);
+        this.ticket = new JournalTicket(disk, directory, journal);
+        this.truncation = new Truncation(disk, directory, ticket);
         this.segments = new SegmentList(disk, directory);
         this.snapshots = new ProducerSnapshots(disk, directory);
     }

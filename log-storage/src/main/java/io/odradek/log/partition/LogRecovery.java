@@ -4,6 +4,7 @@ import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Opens a log's files and brings them to a state that can be trusted. After a clean shutdown that
  * reads a few kilobytes. Otherwise everything from the recovery point on is read and its checksums
- * are computed; a torn end is cut, a damaged middle is refused ({@link DamageReport}).
+ * are computed; a torn end is cut and given what the journal has ({@link JournalReplay}), a damaged
+ * middle is refused ({@link DamageReport}).
  *
  * <p>The recovery point is believed only as far as a producer snapshot stands at or below it: a
  * checkpoint leaves one behind, a truncation below takes it away, so a recovery point that a
@@ -35,6 +37,7 @@ final class LogRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
     private final LogParts parts;
+    private final JournalReplay replay;
     private final Path directory;
     private final Disk disk;
     private final LogConfig config;
@@ -49,22 +52,33 @@ final class LogRecovery {
     /** The topic of a log that begins. */
     private @Nullable UUID newOwner;
 
-    private LogRecovery(Disk disk, Path directory, LogConfig config, OpenInfo info, long nowMs) {
+    private LogRecovery(
+            Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs) {
         this.disk = disk;
         this.directory = directory;
         this.config = config;
         this.info = info;
         this.nowMs = nowMs;
-        this.parts = new LogParts(disk, directory, config);
+        this.parts = new LogParts(disk, directory, config, journal);
+        this.replay = new JournalReplay(parts);
     }
 
-    static LogParts open(Disk disk, Path directory, LogConfig config, OpenInfo info, long nowMs) throws IOException {
-        return new LogRecovery(disk, directory, config, info, nowMs).runOrAbandon();
-    }
-
-    static LogParts create(Disk disk, Path directory, UUID topicId, LogConfig config, OpenInfo info, long nowMs)
+    static LogParts open(
+            Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws IOException {
-        LogRecovery recovery = new LogRecovery(disk, directory, config, info, nowMs);
+        return new LogRecovery(disk, directory, config, info, journal, nowMs).runOrAbandon();
+    }
+
+    static LogParts create(
+            Disk disk,
+            Path directory,
+            UUID topicId,
+            LogConfig config,
+            OpenInfo info,
+            @Nullable Journal journal,
+            long nowMs)
+            throws IOException {
+        LogRecovery recovery = new LogRecovery(disk, directory, config, info, journal, nowMs);
         recovery.newOwner = topicId;
         return recovery.runOrAbandon();
     }
@@ -96,7 +110,7 @@ final class LogRecovery {
         parts.epochs.saved(parts.epochs.version());
         if (bases.isEmpty()) {
             startEmpty();
-        } else if (!info.cleanShutdown() || !openClean()) {
+        } else if (!info.cleanShutdown() || replay.isDue() || !openClean()) {
             recover();
         }
         if (parts.segments.active().nextOffset() < info.logStartOffset()) {
@@ -156,6 +170,7 @@ final class LogRecovery {
             SegmentFiles.offset(file, SegmentFiles.OFFSET_INDEX).ifPresent(offsetIndexes::add);
             SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(parts.snapshots::found);
             importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo);
+            replay.found(file);
             if (file.endsWith(Truncation.MARK)) {
                 parts.truncation.found();
             }
@@ -196,6 +211,10 @@ final class LogRecovery {
     }
 
     private void startEmpty() throws IOException {
+        if (replay.isDue()) {
+            replay.end();
+            disk.syncDirectory(directory);
+        }
         long start = Math.max(0, info.logStartOffset());
         parts.segments.add(Segment.create(disk, directory, start, config.indexIntervalBytes()));
         if (newOwner != null) {
@@ -283,20 +302,19 @@ final class LogRecovery {
             scanned.add(segment);
             int from = segment.sizeInBytes();
             DamageReport damage = scan.run(segment);
-            bytes += segment.sizeInBytes() - from;
+            cut |= cutTornEnd(segment, damage);
             Long next = bases.higher(segment.baseOffset());
-            if (damage != null) {
-                damage.refuseUnlessTorn(laterSegments(segment));
-                LOG.warn(
-                        "{}: cutting a torn end at position {} (offset {}, {} bytes): {}",
-                        segment.path(),
-                        segment.sizeInBytes(),
-                        segment.nextOffset(),
-                        segment.fileSize() - segment.sizeInBytes(),
-                        damage.what());
-                segment.cutBack();
-                cut = true;
+            if ((next == null || segment.nextOffset() < next) && replay.extend(segment)) {
+                long lostFrom = segment.nextOffset();
+                damage = scan.run(segment);
+                cut |= cutTornEnd(segment, damage);
+                LOG.info(
+                        "{}: offsets {} to {} are back from the journal",
+                        directory,
+                        lostFrom,
+                        segment.nextOffset() - 1);
             }
+            bytes += segment.sizeInBytes() - from;
             if (next == null) {
                 break;
             }
@@ -317,6 +335,23 @@ final class LogRecovery {
         settle(bytes, cut);
         long end = parts.segments.active().nextOffset();
         parts.offsets.recovered(end, Math.min(trusted, end));
+    }
+
+    /** False where the scan found nothing wrong. */
+    private boolean cutTornEnd(Segment segment, @Nullable DamageReport damage) throws IOException {
+        if (damage == null) {
+            return false;
+        }
+        damage.refuseUnlessTorn(laterSegments(segment));
+        LOG.warn(
+                "{}: cutting a torn end at position {} (offset {}, {} bytes): {}",
+                segment.path(),
+                segment.sizeInBytes(),
+                segment.nextOffset(),
+                segment.fileSize() - segment.sizeInBytes(),
+                damage.what());
+        segment.cutBack();
+        return true;
     }
 
     /** Opens the segment to scan with what is trusted of it already taken in. */
@@ -368,10 +403,11 @@ final class LogRecovery {
     /** A killed process leaves bytes that only the page cache has: they are made durable now. */
     private void settle(long bytes, boolean cut) throws IOException {
         long end = parts.segments.active().nextOffset();
-        if (bytes > 0 || cut) {
+        if (bytes > 0 || cut || replay.isDue()) {
             for (Segment segment : scanned) {
                 sync(segment);
             }
+            replay.end();
             disk.syncDirectory(directory);
             LOG.info("{}: recovered to offset {}, {} bytes read", directory, end, bytes);
         }

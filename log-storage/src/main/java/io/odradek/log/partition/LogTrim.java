@@ -109,6 +109,7 @@ final class LogTrim {
         parts.health.requireUsable();
         try {
             begin(offset);
+            parts.ticket.throwAway();
             boolean several = parts.segments.count() > 1;
             Segment last = parts.segments.active();
             boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();

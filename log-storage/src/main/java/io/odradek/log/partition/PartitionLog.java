@@ -13,6 +13,7 @@ import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.Invariants;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
@@ -63,8 +64,15 @@ public final class PartitionLog {
      */
     public static PartitionLog open(Disk disk, Path directory, LogConfig config, OpenInfo info, long nowMs)
             throws LogException {
+        return open(disk, directory, config, info, null, nowMs);
+    }
+
+    /** The same for a log whose small flushes go to the {@code journal} of its log directory. */
+    public static PartitionLog open(
+            Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
+            throws LogException {
         try {
-            LogParts parts = LogRecovery.open(disk, directory, config, info, nowMs);
+            LogParts parts = LogRecovery.open(disk, directory, config, info, journal, nowMs);
             return new PartitionLog(parts, nowMs);
         } catch (IOException e) {
             throw LogHealth.translate(e, "open", directory);
@@ -77,8 +85,21 @@ public final class PartitionLog {
      */
     public static PartitionLog create(
             Disk disk, Path directory, UUID topicId, LogConfig config, OpenInfo info, long nowMs) throws LogException {
+        return create(disk, directory, topicId, config, info, null, nowMs);
+    }
+
+    /** The same for a log whose small flushes go to the {@code journal} of its log directory. */
+    public static PartitionLog create(
+            Disk disk,
+            Path directory,
+            UUID topicId,
+            LogConfig config,
+            OpenInfo info,
+            @Nullable Journal journal,
+            long nowMs)
+            throws LogException {
         try {
-            return new PartitionLog(LogRecovery.create(disk, directory, topicId, config, info, nowMs), nowMs);
+            return new PartitionLog(LogRecovery.create(disk, directory, topicId, config, info, journal, nowMs), nowMs);
         } catch (IOException e) {
             throw LogHealth.translate(e, "create", directory);
         }
@@ -720,11 +741,7 @@ public final class PartitionLog {
         }
         if (clean) {
             parts.health.requireUsable();
-            if (needsFlush() || parts.offsets.recoveryPoint() < logEndOffset()) {
-                FlushTask task = beginCheckpoint();
-                task.run();
-                completeFlush(task);
-            }
+            flushes.last();
         }
         closeHandles("was closed");
     }

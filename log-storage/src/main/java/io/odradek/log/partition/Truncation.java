@@ -20,12 +20,14 @@ final class Truncation {
 
     private final Disk disk;
     private final Path directory;
+    private final JournalTicket ticket;
     private boolean pending;
     private long count;
 
-    Truncation(Disk disk, Path directory) {
+    Truncation(Disk disk, Path directory, JournalTicket ticket) {
         this.disk = disk;
         this.directory = directory;
+        this.ticket = ticket;
     }
 
     boolean isPending() {
@@ -64,6 +66,7 @@ final class Truncation {
             for (SharedFile file : active.filesForCheckpoint()) {
                 file.file().sync();
             }
+            ticket.giveBack(active);
             disk.syncDirectory(directory);
             settled();
         }

@@ -11,6 +11,46 @@ import org.junit.jupiter.api.Test;
 /** The power fails at every operation; no promise is broken. */
 final class CrashTest {
 
+    /** The least there is: each part of its ring is one block. */
+    private static final int JOURNAL_BYTES = 64 << 10;
+
+    private interface Script {
+        void run(CrashWorkload w) throws IOException;
+    }
+
+    private static void journaledScript(CrashWorkload w) throws IOException {
+        w.open();
+        w.appendOneByOne(1, 10); // takes a ticket
+        w.keepUp();
+        w.appendOneByOne(5, 400);
+        w.append(1, 10, 7);
+        w.flush(false, true);
+        w.truncate(4);
+        w.newEpoch();
+        w.appendOneByOne(3, 500); // other bytes in the same places
+        w.append(1, 100, 7);
+        w.truncateDuringFlush(6);
+        w.appendOneByOne(4, 100);
+        w.append(1, 4000, 7); // rolls: the journal alone has the end of the segment before
+        w.append(1, 10, 7);
+        w.truncate(w.logEnd() - 1);
+        w.newEpoch();
+        w.appendOneByOne(4, 100);
+        w.advanceStart(w.logEnd() - 1);
+        w.flush(true, true);
+        w.kill();
+        w.appendOneByOne(1, 10);
+        for (int i = 0; i < 12; i++) { // round the ring
+            w.keepUp();
+            w.appendOneByOne(4, 1800);
+        }
+        w.restartAt(0);
+        w.appendOneByOne(3, 10);
+        w.release();
+        w.appendOneByOne(1, 10);
+        w.closeCleanlyAndReopen();
+    }
+
     private static void script(CrashWorkload w) throws IOException {
         w.open();
         w.append(2, 10, -1);
@@ -55,24 +95,37 @@ final class CrashTest {
 
     @Test
     void everyFlushedRecordSurvivesACrashAtEveryOperation() throws IOException {
+        var _ = crashAtEveryOperation(CrashTest::script, 0);
+    }
+
+    @Test
+    void everyJournaledRecordSurvivesACrashAtEveryOperation() throws IOException {
+        int journaled = crashAtEveryOperation(CrashTest::journaledScript, JOURNAL_BYTES);
+        assertTrue(journaled > 2 * 16, () -> "only " + journaled + " flushes went to the journal");
+    }
+
+    /** Returns how many flushes the journal takes where nothing goes wrong. */
+    private static int crashAtEveryOperation(Script script, int journalBytes) throws IOException {
         SimDisk whole = new SimDisk(new SplittableRandom(0));
-        script(new CrashWorkload(whole, new SplittableRandom(0)));
+        var undisturbed = new CrashWorkload(whole, new SplittableRandom(0), journalBytes);
+        script.run(undisturbed);
         long operations = whole.operations();
         assertTrue(operations > 300, () -> "only " + operations + " operations");
         for (long n = 3; n <= operations; n++) {
             for (int seed = 0; seed < 4; seed++) {
-                crashAt(n, seed);
+                crashAt(script, journalBytes, n, seed);
             }
         }
+        return undisturbed.journaled();
     }
 
-    private static void crashAt(long n, int seed) throws IOException {
+    private static void crashAt(Script script, int journalBytes, long n, int seed) throws IOException {
         SimDisk disk = new SimDisk(new SplittableRandom(n * 31 + seed));
-        CrashWorkload w = new CrashWorkload(disk, new SplittableRandom(seed));
+        CrashWorkload w = new CrashWorkload(disk, new SplittableRandom(seed), journalBytes);
         disk.crashAtOperation(n);
         try {
             try {
-                script(w);
+                script.run(w);
             } catch (SimulatedCrash crash) {
                 disk.crash();
                 // Half of the time the power fails again while the log recovers.
@@ -175,7 +228,7 @@ final class CrashTest {
     private static void randomRun(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         SimDisk disk = new SimDisk(random.split());
-        CrashWorkload w = new CrashWorkload(disk, random.split());
+        CrashWorkload w = new CrashWorkload(disk, random.split(), random.nextInt(3) == 0 ? 0 : JOURNAL_BYTES);
         try {
             randomRun(w, disk, random);
         } catch (IOException | RuntimeException | AssertionError e) {

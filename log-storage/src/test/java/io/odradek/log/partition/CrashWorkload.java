@@ -8,14 +8,20 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.TimestampType;
 import io.odradek.log.io.SimDisk;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalConfig;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +74,21 @@ final class CrashWorkload {
     private @Nullable PartitionLog log;
     private final List<String> trace = new ArrayList<>();
 
+    private final int journalBytes;
+    private final Deque<Runnable> upkeep = new ArrayDeque<>();
+    private @Nullable Journal journal;
+    private long processes;
+    private int journaled;
+
     CrashWorkload(SimDisk disk, RandomGenerator random) throws IOException {
+        this(disk, random, 0);
+    }
+
+    /**
+     * @param journalBytes 0: the log flushes its own files
+     */
+    CrashWorkload(SimDisk disk, RandomGenerator random, int journalBytes) throws IOException {
+        this.journalBytes = journalBytes;
         this.disk = disk;
         this.random = random;
         disk.createDirectories(ROOT);
@@ -93,11 +113,15 @@ final class CrashWorkload {
     }
 
     private PartitionLog log() {
-        return java.util.Objects.requireNonNull(log);
+        return Objects.requireNonNull(log);
     }
 
     private long end() {
         return entries.isEmpty() ? start : Math.max(start, entries.getLast().offset + 1);
+    }
+
+    long logEnd() {
+        return log().logEndOffset();
     }
 
     /** The steps so far, for a failure's message. */
@@ -118,7 +142,58 @@ final class CrashWorkload {
                 clean,
                 recoveryPoints.read().getOrDefault(NAME, 0L),
                 logStarts.read().getOrDefault(NAME, 0L));
-        log = PartitionLog.open(disk, ROOT.resolve("t-0"), CONFIG, info, 0);
+        upkeep.clear();
+        var opened = new Journal(disk, ROOT);
+        journal = opened;
+        log = PartitionLog.open(disk, ROOT.resolve("t-0"), CONFIG, info, opened, 0);
+        opened.begin(new JournalConfig(journalBytes, ++processes << 32), upkeep::add, e -> {
+            throw new UncheckedIOException(e);
+        });
+    }
+
+    /** How many flushes the journal has taken. */
+    int journaled() {
+        return journaled;
+    }
+
+    /** The journal does what it has left to other threads. */
+    void keepUp() {
+        note("upkeep");
+        for (Runnable next = upkeep.poll(); next != null; next = upkeep.poll()) {
+            next.run();
+        }
+    }
+
+    private void run(FlushTask task) {
+        Journal wanted = task.journal();
+        if (wanted != null) {
+            FlushTask.runTogether(wanted, List.of(task));
+        }
+        if (task.hasRun()) {
+            journaled++;
+        } else {
+            task.run();
+        }
+    }
+
+    /** Appends and flushes one after the other, as a producer has it who waits for each answer. */
+    void appendOneByOne(int batches, int valueBytes) throws IOException {
+        for (int i = 0; i < batches; i++) {
+            append(1, valueBytes, 2);
+            flush(false, false);
+        }
+    }
+
+    /** A truncation, and perhaps an append, overtake a flush. */
+    void truncateDuringFlush(long to) throws IOException {
+        FlushTask task = log().beginFlush();
+        cut(to);
+        newEpoch();
+        if (random.nextBoolean()) {
+            append(2, 300, 7);
+        }
+        run(task);
+        log().completeFlush(task);
     }
 
     void append(int records, int valueBytes, long producer) throws LogException {
@@ -159,7 +234,7 @@ final class CrashWorkload {
         if (appendMeanwhile) {
             append(2, 900, 7);
         }
-        task.run();
+        run(task);
         log().completeFlush(task);
         settled();
         promised = Math.max(promised, covered);
@@ -187,6 +262,11 @@ final class CrashWorkload {
         if (random.nextBoolean() && !log().isReadyToTruncate(to) && random.nextBoolean()) {
             flush(false, true);
         }
+        cut(to);
+    }
+
+    private void cut(long to) throws IOException {
+        note("cut " + to);
         abandon();
         promised = Math.min(promised, to - 2); // a batch of up to three records goes as a whole
         long end = log().truncateTo(to);
@@ -238,6 +318,7 @@ final class CrashWorkload {
     void closeCleanlyAndReopen() throws IOException {
         note("close");
         log().close(true);
+        Objects.requireNonNull(journal).close(true);
         settled();
         promised = end();
         recoveryPoints.write(Map.of(NAME, log().recoveryPoint()));
@@ -250,6 +331,11 @@ final class CrashWorkload {
     void kill() throws IOException {
         note("kill");
         log().close(false);
+        Objects.requireNonNull(journal).close(false);
+        if (abandoned != null && journalBytes > 0) {
+            recoverAndCheck(); // Until the disk knows of a truncation, the journal brings back what it took.
+            return;
+        }
         open();
         settled();
         promised = end();
@@ -264,7 +350,7 @@ final class CrashWorkload {
 
     /** Does something, chosen by the generator. */
     void randomStep() throws IOException {
-        switch (random.nextInt(22)) {
+        switch (random.nextInt(27)) {
             case 0 -> newEpoch();
             case 1, 2, 3 -> flush(false, false);
             case 4 -> flush(false, true);
@@ -286,6 +372,13 @@ final class CrashWorkload {
             case 10 -> release();
             case 11 -> closeCleanlyAndReopen();
             case 12 -> kill();
+            case 13, 14 -> keepUp();
+            case 15, 16 -> appendOneByOne(1 + random.nextInt(8), random.nextInt(600));
+            case 17 -> {
+                if (end() > start + 1) {
+                    truncateDuringFlush(random.nextLong(Math.max(start + 1, end() - 5), end()));
+                }
+            }
             default ->
                 append(
                         1 + random.nextInt(3),

@@ -1,0 +1,198 @@
+package io.odradek.log.journal;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFullException;
+import io.odradek.log.io.OpenFilesException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file {@code .journal} of a log directory. A flush of a few bytes costs a disk far less here,
+ * in blocks that exist, than at the growing end of a segment, and one serves all logs. Segments are
+ * written as without it, and synced before their entries are written over. Nobody ever waits for
+ * room: what the journal does not take, its log flushes itself.
+ *
+ * <p>After a start it gives logs back what a power cut took ({@link #replay}), and takes nothing
+ * before {@link #begin}. Thread-safe: {@link #write} holds a lock of its own, and what shards ask
+ * is answered without one.
+ */
+public final class Journal {
+    public static final String NAME = ".journal";
+
+    private final Disk disk;
+    private final Path directory;
+    private final Path path;
+    private final AtomicLong tickets = new AtomicLong();
+    private volatile @Nullable Backlog backlog;
+    private volatile @Nullable JournalUpkeep upkeep;
+    private volatile Consumer<IOException> failed = _ -> {};
+    private volatile @Nullable IOException failure;
+    private @Nullable Appender appender;
+
+    /** Takes bytes that belong at {@code position} of a segment. */
+    public interface Sink {
+        /** False if it does not want them, nor any that follow. */
+        boolean take(ByteBuffer bytes, int position) throws IOException;
+    }
+
+    /** Touches no file. */
+    public Journal(Disk disk, Path directory) {
+        this.disk = disk;
+        this.directory = directory;
+        this.path = directory.resolve(NAME);
+        this.backlog = new Backlog(disk, path);
+    }
+
+    /** Hands over what an earlier process wrote under {@code ticket}, from a position of a segment on, up to the first gap. */
+    public void replay(long ticket, long baseOffset, int from, Sink sink) throws IOException {
+        Backlog left = backlog;
+        if (left != null) {
+            left.replay(ticket, baseOffset, from, sink);
+        }
+    }
+
+    /**
+     * No log needs what an earlier process left: that is deleted, and pieces are taken from now on.
+     *
+     * @param io where the file grows and segments are synced
+     * @param failed told, on any thread, when the disk fails
+     */
+    public void begin(JournalConfig config, Executor io, Consumer<IOException> failed) throws IOException {
+        backlog = null;
+        disk.delete(path);
+        this.failed = failed;
+        tickets.set(config.firstTicket());
+        if (Ring.partBytes(config.bytesMax()) > 0) {
+            upkeep = new JournalUpkeep(disk, directory, path, config.bytesMax(), io, this::broke);
+        }
+    }
+
+    public boolean givesTickets() {
+        return upkeep != null;
+    }
+
+    /** A number under which one log writes until it is truncated or closed. The first has the file made. */
+    public long ticket() {
+        JournalUpkeep working = upkeep;
+        if (working != null) {
+            working.wake();
+        }
+        return tickets.getAndIncrement();
+    }
+
+    /** Whether a piece of so many bytes is worth offering. */
+    public boolean takes(int length) {
+        JournalUpkeep working = upkeep;
+        return working != null && length <= Math.min(Entry.LENGTH_MAX, working.partBytes() / 2);
+    }
+
+    /**
+     * Makes pieces durable, of which each was one that it {@link #takes}. Blocks.
+     *
+     * @return how many, from the first on; for the others there is no room
+     */
+    public synchronized int write(List<Piece> pieces) throws IOException {
+        requireSound();
+        JournalUpkeep working = upkeep;
+        if (working == null || pieces.isEmpty()) {
+            return 0;
+        }
+        try {
+            return write(pieces, working);
+        } catch (DiskFullException | OpenFilesException e) {
+            // File systems that never write in place need room for every block. What follows begins a part of its own.
+            closeFile();
+            return 0;
+        } catch (IOException e) {
+            broke(e);
+            throw e;
+        } finally {
+            working.wake();
+        }
+    }
+
+    private int write(List<Piece> pieces, JournalUpkeep working) throws IOException {
+        Appender to = appender;
+        if (to == null) {
+            to = new Appender(disk.open(path, Disk.Mode.BLOCKS), working.partBytes());
+            appender = to;
+        }
+        int taken = 0;
+        for (Piece piece : pieces) {
+            if (!to.fits(piece)) {
+                long next = working.advance();
+                if (next < 0) {
+                    break;
+                }
+                to.beginPart(next);
+            }
+            to.add(piece);
+            working.holds(piece);
+            taken++;
+        }
+        to.commit();
+        return taken;
+    }
+
+    /**
+     * Throws what a sync in this directory has failed with. The system may have forgotten pages then,
+     * and tells only the first who asks.
+     */
+    public void requireSound() throws IOException {
+        IOException known = failure;
+        if (known != null) {
+            throw new IOException(known.getMessage(), known);
+        }
+    }
+
+    /** The disk has failed somebody. What the journal holds stays in it for the next start. */
+    public void halt(IOException cause) {
+        if (failure == null) {
+            failure = cause;
+        }
+        JournalUpkeep working = upkeep;
+        if (working != null) {
+            working.end();
+        }
+    }
+
+    private void broke(IOException cause) {
+        halt(cause);
+        failed.accept(cause);
+    }
+
+    /**
+     * @param clean whether every log was closed cleanly: then the file goes, unless a log that could
+     *     not be opened still needs it
+     */
+    public synchronized void close(boolean clean) throws IOException {
+        JournalUpkeep working = upkeep;
+        upkeep = null;
+        if (working != null) {
+            working.end();
+        }
+        closeFile();
+        if (clean && backlog == null && failure == null) {
+            disk.delete(path);
+        }
+    }
+
+    private void closeFile() throws IOException {
+        Appender open = appender;
+        appender = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return path.toString();
+    }
+}

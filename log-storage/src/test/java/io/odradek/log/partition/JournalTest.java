@@ -1,0 +1,303 @@
+package io.odradek.log.partition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.NioDisk;
+import io.odradek.log.io.SimDisk;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalConfig;
+import io.odradek.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Logs that share the journal of their directory. {@link CrashTest} cuts the power under one of them. */
+final class JournalTest {
+    private static final int SMALL = 64 << 10;
+    private static final int LARGE = 16 << 20;
+
+    private final SimDisk sim = new SimDisk(new SplittableRandom(1));
+    private final Deque<Runnable> upkeep = new ArrayDeque<>();
+    private final List<IOException> failures = new ArrayList<>();
+    private final List<PartitionLog> logs = new ArrayList<>();
+    private Disk disk = sim;
+    private Path root = Path.of("/");
+    private Journal journal = new Journal(disk, root);
+    private long processes;
+
+    /** A process begins, and opens so many logs. */
+    private void start(int count, int journalBytes) throws IOException {
+        upkeep.clear();
+        logs.clear();
+        journal = new Journal(disk, root);
+        for (int i = 0; i < count; i++) {
+            logs.add(PartitionLog.open(disk, root.resolve("t-" + i), LogConfig.DEFAULT, OpenInfo.UNKNOWN, journal, 0));
+        }
+        journal.begin(new JournalConfig(journalBytes, ++processes << 32), upkeep::add, failures::add);
+    }
+
+    /** The same; each has one record, and a ticket. */
+    private void startWritten(int count, int journalBytes) throws IOException {
+        start(count, journalBytes);
+        assertEquals(0, appendToAll(10));
+        keepUp();
+    }
+
+    private void keepUp() {
+        for (Runnable next = upkeep.poll(); next != null; next = upkeep.poll()) {
+            next.run();
+        }
+    }
+
+    private static String value(long offset, int bytes) {
+        return offset + "x".repeat(bytes);
+    }
+
+    private static FlushTask append(PartitionLog log, int bytes) throws LogException {
+        log.appendAsLeader(Batches.of(1, value(log.logEndOffset(), bytes)), 1, 0);
+        return log.beginFlush();
+    }
+
+    /** Appends a record to each log and flushes; returns how many of them the journal took. */
+    private int appendToAll(int bytes) throws IOException {
+        List<FlushTask> tasks = new ArrayList<>();
+        for (PartitionLog log : logs) {
+            tasks.add(append(log, bytes));
+        }
+        FlushTask.runTogether(
+                journal, tasks.stream().filter(task -> task.journal() != null).toList());
+        int taken = (int) tasks.stream().filter(FlushTask::hasRun).count();
+        for (int i = 0; i < tasks.size(); i++) {
+            if (!tasks.get(i).hasRun()) {
+                tasks.get(i).run();
+            }
+            logs.get(i).completeFlush(tasks.get(i));
+            assertEquals(logs.get(i).logEndOffset(), logs.get(i).flushedOffset());
+        }
+        return taken;
+    }
+
+    private List<List<String>> records() throws IOException {
+        List<List<String>> all = new ArrayList<>();
+        for (PartitionLog log : logs) {
+            all.add(Batches.readAll(log, 0));
+        }
+        return all;
+    }
+
+    private void assertAllSurvivesAPowerCut() throws IOException {
+        List<List<String>> before = records();
+        sim.crash();
+        start(before.size(), SMALL);
+        assertEquals(before, records());
+    }
+
+    private Path segment(int log) {
+        return SegmentFiles.of(root.resolve("t-" + log), 0, SegmentFiles.LOG);
+    }
+
+    private void cut(Path file, long size) throws IOException {
+        try (DiskFile open = disk.open(file, Disk.Mode.READ_WRITE)) {
+            open.truncate(size);
+        }
+    }
+
+    @Test
+    void oneSyncServesAHundredLogs() throws IOException {
+        startWritten(100, LARGE);
+        long syncs = sim.operations(SimDisk.Operation.SYNC);
+        assertEquals(100, appendToAll(100));
+        assertEquals(syncs + 1, sim.operations(SimDisk.Operation.SYNC));
+        assertAllSurvivesAPowerCut();
+    }
+
+    @Test
+    void largeAppendsAreWrittenOnce() throws IOException {
+        startWritten(1, LARGE);
+        assertEquals(1, appendToAll(100_000));
+        assertEquals(0, appendToAll(140_000));
+        assertEquals(1, appendToAll(10));
+        assertAllSurvivesAPowerCut();
+    }
+
+    @Test
+    void segmentsAreSyncedBeforeTheirEntriesAreWrittenOver() throws IOException {
+        startWritten(10, SMALL);
+        assertEquals(10, appendToAll(100));
+        List<PartitionLog> idle = List.copyOf(logs.subList(1, logs.size()));
+        logs.removeAll(idle);
+        for (int i = 0; i < 300; i++) {
+            assertEquals(1, appendToAll(1000));
+            keepUp();
+        }
+        logs.addAll(idle);
+        try (DiskFile file = disk.open(root.resolve(Journal.NAME), Disk.Mode.READ)) {
+            assertEquals(SMALL, file.size());
+        }
+        assertAllSurvivesAPowerCut();
+    }
+
+    @Test
+    void whereItHasNoRoomLogsFlushTheirOwnFilesUntilItHas() throws IOException {
+        startWritten(10, SMALL);
+        for (int i = 0; i < 100; i++) {
+            appendToAll(200);
+            keepUp();
+        }
+        int taken = 10;
+        for (int i = 0; i < 100 && taken > 0; i++) {
+            taken = appendToAll(200);
+        }
+        assertEquals(0, taken);
+        keepUp();
+        assertEquals(10, appendToAll(200));
+        assertAllSurvivesAPowerCut();
+    }
+
+    @Test
+    void itTakesLittleOfASmallDiskAndNothingOfAFullOne() throws IOException {
+        sim.capacity(1 << 20);
+        startWritten(1, LARGE);
+        assertFalse(disk.exists(root.resolve(Journal.NAME)));
+        assertEquals(0, appendToAll(10));
+
+        sim.capacity(8 << 20);
+        startWritten(1, LARGE);
+        for (int i = 0; i < 300; i++) {
+            assertEquals(1, appendToAll(1000));
+            keepUp();
+        }
+        try (DiskFile file = disk.open(root.resolve(Journal.NAME), Disk.Mode.READ)) {
+            assertTrue(file.size() <= (8 << 20) / 64);
+        }
+    }
+
+    @Test
+    void afterASegmentsSyncHasFailedNothingIsAcknowledgedAndNothingWrittenOver() throws IOException {
+        startWritten(1, SMALL);
+        for (int i = 0; i < 60; i++) {
+            appendToAll(1500);
+            keepUp();
+        }
+        while (upkeep.isEmpty()) {
+            assertEquals(1, appendToAll(1500));
+        }
+        long acknowledged = logs.getFirst().flushedOffset();
+        sim.failNext(SimDisk.Operation.SYNC, 1);
+        keepUp();
+        assertEquals(1, failures.size());
+        assertEquals(
+                LogException.Category.FAILED,
+                assertThrows(LogException.class, () -> appendToAll(10)).category());
+        journal.close(true);
+        sim.crash();
+        start(1, SMALL);
+        assertTrue(logs.getFirst().logEndOffset() >= acknowledged);
+    }
+
+    @Test
+    void aNewLogGetsNothingOfAnOldOneOfItsName() throws IOException {
+        startWritten(1, SMALL);
+        assertEquals(1, appendToAll(10));
+        logs.removeFirst().delete();
+        logs.add(PartitionLog.open(disk, root.resolve("t-0"), LogConfig.DEFAULT, OpenInfo.UNKNOWN, journal, 0));
+        appendToAll(10);
+        assertAllSurvivesAPowerCut();
+        assertEquals(1, logs.getFirst().logEndOffset());
+    }
+
+    @Test
+    void whatAVersionWithoutJournalWroteSinceStaysAsItIs() throws IOException {
+        startWritten(1, SMALL);
+        for (int i = 0; i < 5; i++) {
+            assertEquals(1, appendToAll(100));
+        }
+        sim.kill();
+        var older = PartitionLog.open(disk, root.resolve("t-0"), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+        older.truncateTo(2);
+        older.appendAsLeader(Batches.of(1, value(2, 100)), 2, 0);
+        List<String> written = Batches.readAll(older, 0);
+        older.close(true);
+        start(1, SMALL);
+        assertEquals(List.of(written), records());
+    }
+
+    @Test
+    void aDamagedEntryEndsWhatIsReplayed() throws IOException {
+        startWritten(1, SMALL);
+        long first = logs.getFirst().sizeInBytes();
+        for (int i = 0; i < 3; i++) {
+            assertEquals(1, appendToAll(1000));
+        }
+        List<String> written = records().getFirst();
+        sim.kill();
+        cut(segment(0), first);
+        try (DiskFile file = disk.open(root.resolve(Journal.NAME), Disk.Mode.READ_WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {'?'}), 1500);
+        }
+        start(1, SMALL);
+        assertEquals(List.of(written.subList(0, 2)), records());
+    }
+
+    @Test
+    void aCleanCloseLeavesNoTrace() throws IOException {
+        startWritten(1, SMALL);
+        FlushTask task = append(logs.getFirst(), 10);
+        assertNotNull(task.journal());
+        FlushTask.runTogether(journal, List.of(task));
+        logs.getFirst().completeFlush(task);
+        logs.getFirst().close(true);
+        journal.close(true);
+        assertEquals(
+                List.of(),
+                sim.files().stream()
+                        .filter(file -> file.toString().contains("journal"))
+                        .toList());
+        assertEquals(0, sim.openFiles());
+    }
+
+    @Test
+    void withoutBytesThereIsNone() throws IOException {
+        startWritten(1, 0);
+        assertNull(append(logs.getFirst(), 10).journal());
+        assertFalse(JournalTicket.isIn(disk, root.resolve("t-0")));
+    }
+
+    @Test
+    void theRealDiskGivesBackWhatSegmentsLost(@TempDir Path folder) throws IOException {
+        disk = new NioDisk();
+        root = folder;
+        startWritten(3, LARGE);
+        long first = logs.getFirst().sizeInBytes();
+        var random = new SplittableRandom(1);
+        for (int i = 0; i < 30; i++) {
+            assertEquals(3, appendToAll(random.nextInt(i % 3 == 0 ? 120_000 : 3000)));
+            keepUp();
+        }
+        List<List<String>> written = records();
+        for (int i = 0; i < logs.size(); i++) {
+            logs.get(i).close(false);
+            cut(segment(i), first + i * 1000L);
+        }
+        journal.close(false);
+        start(3, LARGE);
+        assertEquals(written, records());
+        for (PartitionLog log : logs) {
+            log.close(true);
+        }
+    }
+}
