@@ -135,6 +135,7 @@ public final class ReplicaService implements MetadataListener {
         var service = new ReplicaService(ground, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
         service.store.recovered().recoverAll();
+        service.store.journals().begin(settings.journal());
         service.every(settings.watermarkNanos(), () -> service.checkpoint(false));
         service.every(RECOVERY_CHECKPOINT_NANOS, () -> service.checkpoint(true));
         service.every(settings.retentionNanos(), () -> service.everywhere(ShardReplicas::retainAll));
@@ -401,6 +402,7 @@ public final class ReplicaService implements MetadataListener {
     private void closeLogs(List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable then) {
         Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
         var _ = LogClosing.closeAll(logs, clean, io).thenAccept(allClean -> {
+            store.journals().close(allClean);
             if (allClean) {
                 LOG.info("Closed {} partitions.", hosted.size());
                 control.execute(() -> endCheckpoints(hosted, then));

@@ -8,6 +8,7 @@ import io.odradek.broker.replica.rules.ReplicaRules;
 import io.odradek.controller.image.config.FlushPolicy;
 import io.odradek.controller.image.config.LogKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
+import io.odradek.log.journal.JournalConfig;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -33,7 +34,8 @@ public record ReplicaSettings(
         long quotaWindowNanos,
         Scrubbing scrubbing,
         int openLogsMax,
-        long recentBytes) {
+        long recentBytes,
+        JournalConfig journal) {
     /** A log has its newest records' file open, and two indexes. */
     private static final int FILES_PER_LOG = 3;
 
@@ -52,7 +54,8 @@ public record ReplicaSettings(
                 quotaWindowNanos,
                 scrubbing.among(shards),
                 openLogsMax / shards + 1,
-                recentBytes / shards);
+                recentBytes / shards,
+                journal);
     }
 
     /**
@@ -83,6 +86,9 @@ public record ReplicaSettings(
                 TimeUnit.SECONDS.toNanos(config.get(ReplicationKeys.QUOTA_WINDOW_SECONDS)),
                 Scrubbing.of(config),
                 (int) Math.min(limits.openFiles() / 2 / FILES_PER_LOG, Integer.MAX_VALUE),
-                limits.memoryBytes() / RECENT_MEMORY_PART);
+                limits.memoryBytes() / RECENT_MEMORY_PART,
+                new JournalConfig(
+                        rules.durability() == Durability.SYNC ? config.get(LogKeys.JOURNAL_BYTES) : 0,
+                        incarnationId.getMostSignificantBits() ^ incarnationId.getLeastSignificantBits()));
     }
 }

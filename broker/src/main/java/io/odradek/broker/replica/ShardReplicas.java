@@ -82,12 +82,9 @@ public final class ShardReplicas {
             Conversions conversions,
             Throttles throttles) {
         PeerTransport peers = ground.peers();
+        var disk = new ShardDisk(loop, ground.io(), store.deletions(), store.directories(), store.journals());
         this.shard = new ShardTools(
-                loop,
-                new ShardTurn(loop, this::endTurn),
-                new ShardDisk(loop, ground.io(), store.deletions(), store.directories()),
-                new KnownBrokers(loop),
-                settings.rules());
+                loop, new ShardTurn(loop, disk, this::endTurn), disk, new KnownBrokers(loop), settings.rules());
         this.upkeep = new Upkeep(
                 new Ticks(loop),
                 new DueCheckpoints(loop),

@@ -45,6 +45,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,7 +166,7 @@ public final class Simulation implements World {
                             brokers.contains(id),
                             controllerIds.contains(id),
                             List.copyOf(controllerIds),
-                            properties(),
+                            properties(random),
                             swarm.clockDrift(),
                             swarm.ioNanosMax(),
                             swarm.shards(),
@@ -174,9 +175,11 @@ public final class Simulation implements World {
         }
     }
 
-    private Map<String, String> properties() {
+    private Map<String, String> properties(RandomGenerator random) {
         Map<String, String> properties = new HashMap<>();
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
+        // Small enough to be written over many times; one host in eight has none.
+        properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
         properties.put("log.roll.ms", String.valueOf(swarm.load().rollMs()));
         properties.put("min.insync.replicas", String.valueOf(swarm.load().minInSync()));
         properties.put("metadata.log.max.record.bytes.between.snapshots", String.valueOf(swarm.snapshotBytes()));

@@ -53,7 +53,8 @@ public final class ForgetfulDisk extends WrappedDisk {
             return super.open(path, mode);
         }
         synchronized (tree) {
-            DiskFile file = super.open(path, mode);
+            // What is synced is read back, to be stored.
+            DiskFile file = super.open(path, mode == Mode.BLOCKS ? Mode.READ_WRITE : mode);
             Entry.File entry = tree.file(path);
             return new ForgetfulFile(file, entry, tree.durable(entry));
         }

@@ -1,12 +1,18 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.broker.replica.store.Deletions;
+import io.odradek.broker.replica.store.IoLane;
+import io.odradek.broker.replica.store.Journals;
 import io.odradek.broker.replica.store.LogDirectories;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.SegmentDeletion;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -25,17 +31,25 @@ public final class ShardDisk {
     /** After which a full disk is tried again. */
     public static final long AGAIN_NANOS = 500_000_000;
 
+    private static final long UNTIMED = Long.MIN_VALUE;
+
     private final Shard shard;
     private final Executor io;
     private final Executor deletions;
     private final LogDirectories directories;
+    private final Journals journals;
+    private final SequencedMap<Journal, List<Flush>> gathered = new LinkedHashMap<>();
+    private boolean gathering;
     private volatile @Nullable LongConsumer flushNanos;
 
-    public ShardDisk(Shard shard, Executor io, Deletions deletions, LogDirectories directories) {
+    private record Flush(FlushTask task, Consumer<FlushTask> ended) {}
+
+    public ShardDisk(Shard shard, Executor io, IoLane deletions, LogDirectories directories, Journals journals) {
         this.shard = shard;
         this.io = io;
         this.deletions = deletions;
         this.directories = directories;
+        this.journals = journals;
     }
 
     /** Runs what waits for a disk. */
@@ -53,14 +67,59 @@ public final class ShardDisk {
 
     /** Flushes, and tells the shard. */
     void flush(FlushTask task, Consumer<FlushTask> ended) {
+        @Nullable Journal journal = task.journal();
         if (task.isEmpty()) {
             task.run();
             ended.accept(task);
+        } else if (journal == null) {
+            flushAlone(new Flush(task, ended));
+        } else {
+            together(() ->
+                    gathered.computeIfAbsent(journal, _ -> new ArrayList<>()).add(new Flush(task, ended)));
+        }
+    }
+
+    /** The flushes that {@code work} begins go to their journals in one message, and come back in one. */
+    void together(Runnable work) {
+        if (gathering) {
+            work.run();
             return;
         }
+        gathering = true;
+        try {
+            work.run();
+        } finally {
+            gathering = false;
+            for (var next = gathered.pollFirstEntry(); next != null; next = gathered.pollFirstEntry()) {
+                submit(next.getKey(), next.getValue());
+            }
+        }
+    }
+
+    private void submit(Journal journal, List<Flush> flushes) {
+        List<FlushTask> tasks = new ArrayList<>(flushes.size());
+        flushes.forEach(flush -> tasks.add(flush.task));
+        long begun = begins();
+        journals.flush(journal, tasks, () -> {
+            took(begun);
+            shard.execute(() -> together(() -> flushes.forEach(this::journaled)));
+        });
+    }
+
+    private void journaled(Flush flush) {
+        if (flush.task.hasRun()) {
+            flush.ended.accept(flush.task);
+        } else {
+            flushAlone(flush);
+        }
+    }
+
+    private void flushAlone(Flush flush) {
         io.execute(() -> {
-            timed(task);
-            shard.execute(() -> ended.accept(task));
+            long begun = begins();
+            flush.task.run();
+            took(begun);
+            shard.execute(() -> flush.ended.accept(flush.task));
         });
     }
 
@@ -69,11 +128,13 @@ public final class ShardDisk {
         flushNanos = nanos;
     }
 
-    private void timed(FlushTask task) {
+    private long begins() {
+        return flushNanos == null ? UNTIMED : shard.nanoTime();
+    }
+
+    private void took(long begun) {
         @Nullable LongConsumer told = flushNanos;
-        long begun = told == null ? 0 : shard.nanoTime();
-        task.run();
-        if (told != null) {
+        if (told != null && begun != UNTIMED) {
             told.accept(shard.nanoTime() - begun);
         }
     }

@@ -12,6 +12,7 @@ import java.util.Map;
  */
 public final class ShardTurn {
     private final Shard shard;
+    private final ShardDisk disk;
     private final Runnable last;
     private final Map<FetchWatch.Subscriber, List<FetchWatch.News>> outbox = new LinkedHashMap<>();
     private List<ShardMember> flushes = new ArrayList<>();
@@ -21,7 +22,8 @@ public final class ShardTurn {
     /**
      * @param last what ends every turn
      */
-    public ShardTurn(Shard shard, Runnable last) {
+    public ShardTurn(Shard shard, ShardDisk disk, Runnable last) {
+        this.disk = disk;
         this.shard = shard;
         this.last = last;
     }
@@ -62,7 +64,7 @@ public final class ShardTurn {
         if (!flushes.isEmpty()) {
             List<ShardMember> due = flushes;
             flushes = new ArrayList<>();
-            due.forEach(ShardMember::flush);
+            disk.together(() -> due.forEach(ShardMember::flush));
         }
         if (!news.isEmpty()) {
             List<ShardMember> due = news;

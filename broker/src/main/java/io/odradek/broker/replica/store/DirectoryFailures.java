@@ -59,6 +59,7 @@ public final class DirectoryFailures {
     /** A file in {@code directory} could not be used. Told as often as it is met. */
     void failed(LogDirectory directory, IOException cause) {
         if (directory.takeOffline()) {
+            directory.journal().halt(cause);
             control.execute(() -> offline(directory, cause));
         }
     }

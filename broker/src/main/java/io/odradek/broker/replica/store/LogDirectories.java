@@ -63,7 +63,12 @@ public final class LogDirectories {
         }
     }
 
-    /** The same, of the one that holds a log. */
+    /** Takes it out of service, whatever {@code cause} says. */
+    void fail(LogDirectory directory, IOException cause) {
+        failures.failed(directory, cause);
+    }
+
+    /** As {@link #check(LogDirectory, IOException)}, of the one that holds a log. */
     public void check(PartitionLog replica, IOException cause) {
         for (LogDirectory directory : all) {
             if (directory.holds(replica)) {

@@ -2,6 +2,7 @@ package io.odradek.broker.replica.store;
 
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.CleanShutdownMarker;
@@ -46,6 +47,7 @@ public final class LogDirectory {
     /** Forgotten, but perhaps not yet by the files. */
     private final Set<Partition> lingering = new HashSet<>();
 
+    private final Journal journal;
     private final CheckpointFile watermarkFile;
     private final CheckpointFile recoveryFile;
     private final CheckpointFile logStartFile;
@@ -58,6 +60,7 @@ public final class LogDirectory {
         this.id = id;
         this.found = found;
         this.leftovers = leftovers;
+        this.journal = new Journal(disk, path);
         this.watermarkFile = new CheckpointFile(disk, path, CheckpointFile.HIGH_WATERMARKS);
         this.recoveryFile = new CheckpointFile(disk, path, CheckpointFile.RECOVERY_POINTS);
         this.logStartFile = new CheckpointFile(disk, path, CheckpointFile.LOG_START_OFFSETS);
@@ -130,6 +133,11 @@ public final class LogDirectory {
 
     public boolean holds(PartitionLog replica) {
         return path.equals(replica.directory().getParent());
+    }
+
+    /** Thread-safe. */
+    Journal journal() {
+        return journal;
     }
 
     /** By which metadata knows it. */

@@ -49,16 +49,21 @@ public final class LogStore {
         }
     }
 
+    /** Half of the I/O threads that a node has by default. */
+    private static final int OPENED_AT_ONCE = 4;
+
     private final LogDirectories directories;
     private final Homes homes;
     private final DirectoryReports reports;
     private final Shard control;
     private final Executor io;
-    private final Deletions deletions;
+    private final IoLane deletions;
+    private final IoLane openings;
     private final PartitionDirectories partitions;
     private final Checkpoints checkpoints;
     private final FutureLogs futures;
     private final RecoveredLogs recovered;
+    private final Journals journals;
     private final Strays strays;
     private final OpeningProgress progress;
     private final NameTurns turns = new NameTurns();
@@ -70,11 +75,13 @@ public final class LogStore {
         this.reports = reports;
         this.control = control;
         this.io = io;
-        this.deletions = new Deletions(control, io);
+        this.deletions = new IoLane(control, io, 1);
+        this.openings = new IoLane(control, io, OPENED_AT_ONCE);
         this.partitions = new PartitionDirectories(disk, directories, control);
         this.checkpoints = new Checkpoints(disk, directories, homes, control, io);
         this.futures = new FutureLogs(disk, directories, partitions, homes, checkpoints, control);
         this.recovered = new RecoveredLogs(directories, partitions, homes, io);
+        this.journals = new Journals(disk, directories, recovered, io);
         this.strays = new Strays(directories, partitions, homes, recovered, turns, control, io);
         this.progress = new OpeningProgress(control);
     }
@@ -83,7 +90,7 @@ public final class LogStore {
         return directories;
     }
 
-    public Deletions deletions() {
+    public IoLane deletions() {
         return deletions;
     }
 
@@ -97,6 +104,10 @@ public final class LogStore {
 
     public RecoveredLogs recovered() {
         return recovered;
+    }
+
+    public Journals journals() {
+        return journals;
     }
 
     /** Where a replica is to be that is not here. */
@@ -193,7 +204,7 @@ public final class LogStore {
             done.accept(result);
             control.execute(() -> openDone(at));
         };
-        io.execute(() -> {
+        openings.execute(() -> {
             if (anew) {
                 partitions.setDamagedAside(directory, at, topicId);
             }
@@ -210,7 +221,7 @@ public final class LogStore {
         checkpoints.forget(
                 directory,
                 at,
-                () -> io.execute(
+                () -> openings.execute(
                         () -> end.accept(partitions.open(directory, at, topicId, config, OpenInfo.UNKNOWN, 0))),
                 e -> {
                     directories.check(directory, e);

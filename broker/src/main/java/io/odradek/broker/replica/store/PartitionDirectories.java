@@ -74,8 +74,8 @@ final class PartitionDirectories {
             }
             long now = clock.wallClockMs();
             PartitionLog opened = owner.isEmpty()
-                    ? PartitionLog.create(disk, path, topicId, config, info, now)
-                    : PartitionLog.open(disk, path, config, info, now);
+                    ? PartitionLog.create(disk, path, topicId, config, info, directory.journal(), now)
+                    : PartitionLog.open(disk, path, config, info, directory.journal(), now);
             return new OpenedLog.Ready(opened, watermark);
         } catch (IOException e) {
             directories.check(directory, e);

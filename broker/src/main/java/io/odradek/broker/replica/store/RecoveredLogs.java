@@ -86,6 +86,12 @@ public final class RecoveredLogs {
                 io);
     }
 
+    /** Whether the start has opened it. */
+    boolean isOpen(Partition at) {
+        @Nullable Recovered log = recovered.get(at);
+        return log != null && log.result instanceof OpenedLog.Ready;
+    }
+
     /** What came of opening it, for whoever asks first; a log of another topic is closed. */
     @Nullable
     OpenedLog take(Partition at, UUID topicId) {

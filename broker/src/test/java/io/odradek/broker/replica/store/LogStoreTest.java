@@ -9,12 +9,19 @@ import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.NioDisk;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.partition.CheckpointFile;
+import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.LogConfig;
+import io.odradek.log.partition.PartitionLog;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -72,6 +79,57 @@ class LogStoreTest {
 
     private Path log() {
         return directory.resolve(TOPIC + "-0");
+    }
+
+    @Test
+    void aThousandNewLogsLeaveThreadsForFlushes() {
+        stalled = true;
+        for (int i = 0; i < 1_000; i++) {
+            open(new PartitionKey(NEW.topicId(), i), new LogStore.Opening(PartitionImage.UNASSIGNED, true));
+        }
+        assertEquals(4, waiting.size());
+    }
+
+    @Test
+    void theJournalIsKeptForALogThatCannotBeOpened() throws Exception {
+        var config = new JournalConfig(1 << 20, 1);
+        store.journals().begin(config);
+        open(OLD, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
+        PartitionLog written = ((OpenedLog.Ready) opened.getFirst()).log();
+        for (int i = 0; i < 3; i++) {
+            written.appendAsLeader(new BatchBuilder().add(1, null, null).build(), 0, 0);
+            FlushTask task = written.beginFlush();
+            Journal journal = task.journal();
+            if (journal != null) {
+                store.journals().flush(journal, List.of(task), () -> {});
+            } else {
+                task.run();
+            }
+            written.completeFlush(task);
+        }
+        long first = written.sizeInBytes() / 3;
+        written.close(false);
+        store.journals().close(false);
+        // The power was cut, and something is in the way of a file.
+        try (var segment = FileChannel.open(log().resolve("00000000000000000000.log"), StandardOpenOption.WRITE)) {
+            segment.truncate(first);
+        }
+        Path obstacle = Files.createDirectories(log().resolve("in-the-way.tmp/below"));
+
+        store = restarted();
+        store.recovered().recoverAll();
+        assertEquals(List.of(), store.recovered().takeUnclaimed());
+        store.journals().begin(config);
+        store.journals().close(true);
+
+        Files.delete(obstacle);
+        store = restarted();
+        store.recovered().recoverAll();
+        store.journals().begin(config);
+        assertFalse(Files.exists(directory.resolve(Journal.NAME)));
+        PartitionLog recovered = store.recovered().takeUnclaimed().getFirst();
+        assertEquals(3, recovered.logEndOffset());
+        recovered.close(true);
     }
 
     @Test

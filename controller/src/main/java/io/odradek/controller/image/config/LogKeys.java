@@ -38,6 +38,13 @@ public final class LogKeys {
             ValueRule.oneOf("sync", "page-cache").then(FlushPolicy::of),
             "Odradek's own. 'sync': a record counts as replicated when it is on the disk;"
                     + " 'page-cache': when the operating system has it, as in Apache Kafka.");
+    public static final ConfigKey<Integer> JOURNAL_BYTES = ofInt(
+            "log.journal.bytes",
+            64 << 20,
+            0,
+            1 << 30,
+            "Odradek's own. With log.flush.policy=sync, small appends to all partitions of a log directory are flushed"
+                    + " together, in a file that grows to this size. Below 65536, each partition flushes its own segment.");
     public static final ConfigKey<Integer> RECOVERY_THREADS = ofInt(
                     "num.recovery.threads.per.data.dir", 2, 1, "num.io.threads recover logs.")
             .dynamic()
@@ -197,6 +204,7 @@ public final class LogKeys {
             LOG_DIRS,
             CORDONED,
             FLUSH_POLICY,
+            JOURNAL_BYTES,
             SCRUB_INTERVAL_MS,
             SCRUB_BYTES_PER_SECOND,
             RECOVERY_THREADS,

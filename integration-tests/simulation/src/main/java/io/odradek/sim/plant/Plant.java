@@ -2,6 +2,7 @@ package io.odradek.sim.plant;
 
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
 import io.odradek.raft.core.Flaw;
 import io.odradek.sim.node.Bugs;
 import io.odradek.sim.node.Drives;
@@ -45,6 +46,12 @@ public enum Plant implements Bugs {
         @Override
         public Disk disk(int host, Disk real) {
             return CarelessDisk.withoutSync(real, path -> ends(path, ".log"));
+        }
+    },
+    JOURNAL_NOT_SYNCED("records are acknowledged before the journal is synced") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return CarelessDisk.withoutSync(real, path -> ends(path, Journal.NAME));
         }
     },
     /** A follower says that all it has is on its disk. */

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class DeletionsTest {
+final class IoLaneTest {
     private final ManualShard control = new ManualShard();
     private final ArrayDeque<Runnable> io = new ArrayDeque<>();
     private final List<String> deleted = new ArrayList<>();
-    private final Deletions deletions = new Deletions(control, io::add);
+    private final IoLane deletions = new IoLane(control, io::add, 1);
 
     @Test
     void theyTakeOneThreadHoweverManyThereAre() {
@@ -29,6 +29,19 @@ final class DeletionsTest {
         }
         assertEquals(0, io.size());
         assertEquals(List.of("a", "b", "c"), deleted);
+    }
+
+    @Test
+    void aWiderOneTakesAsManyAsItIsWide() {
+        var lane = new IoLane(control, io::add, 2);
+        for (int i = 0; i < 5; i++) {
+            lane.execute(() -> {});
+        }
+        control.run();
+        assertEquals(2, io.size());
+        io.remove().run();
+        control.run();
+        assertEquals(2, io.size());
     }
 
     @Test

@@ -5,40 +5,44 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 
 /**
- * Deletes files on I/O threads, one partition's after the other's: however much is to go, the rest
- * of the threads are there for the flushes that producers wait for. Thread-safe.
+ * Work for I/O threads that comes by the thousand, such as logs to begin or to delete, and takes only
+ * a few of them: the rest are there for the flushes that producers wait for. Thread-safe.
  */
-public final class Deletions implements Executor {
+public final class IoLane implements Executor {
     private final Shard control;
     private final Executor io;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
-    private boolean atWork;
+    private int free;
 
-    Deletions(Shard control, Executor io) {
+    /**
+     * @param width how many threads it takes at most
+     */
+    IoLane(Shard control, Executor io, int width) {
         this.control = control;
         this.io = io;
+        this.free = width;
     }
 
     @Override
-    public void execute(Runnable deletion) {
+    public void execute(Runnable work) {
         control.execute(() -> {
-            waiting.add(deletion);
+            waiting.add(work);
             next();
         });
     }
 
     private void next() {
-        if (atWork || waiting.isEmpty()) {
+        if (free == 0 || waiting.isEmpty()) {
             return;
         }
-        atWork = true;
-        Runnable deletion = waiting.remove();
+        free--;
+        Runnable work = waiting.remove();
         io.execute(() -> {
             try {
-                deletion.run();
+                work.run();
             } finally {
                 control.execute(() -> {
-                    atWork = false;
+                    free++;
                     next();
                 });
             }
