@@ -35,7 +35,10 @@ find_logs node
 # Method handles for the few reflective calls, most of them Log4j's, would be compiled at every start.
 # Options of older Javas, as configurations of old carry them, are no reason not to start.
 # Netty's search for lost buffers costs some percent; KAFKA_OPTS=-Dio.netty.leakDetection.level=simple brings it back, as tests do.
-performance=${KAFKA_JVM_PERFORMANCE_OPTS:-$collector -XX:+UseCompactObjectHeaders -XX:MetaspaceSize=96m -XX:-UsePerfData -Djava.awt.headless=true -Djdk.reflect.useNativeAccessorOnly=true -Dio.netty.leakDetection.level=disabled}
+# A node's time is spread over thousands of small methods. With less inlining, compiling them takes half as long, and they are as fast. So
+# those that the short training of the AOT cache did not find hot need not wait 250 times as long as usual for the better compiler.
+compilers='-XX:MaxInlineLevel=9 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:+UnlockDiagnosticVMOptions -XX:Tier0ProfileDelayFactor=10 -XX:Tier2ProfileDelayFactor=10'
+performance=${KAFKA_JVM_PERFORMANCE_OPTS:-$collector $compilers -XX:+UseCompactObjectHeaders -XX:MetaspaceSize=96m -XX:-UsePerfData -Djava.awt.headless=true -Djdk.reflect.useNativeAccessorOnly=true -Dio.netty.leakDetection.level=disabled}
 find_aot server
 find_log_configuration '' "$ODRADEK_HOME/config/${ODRADEK_LOG_CONFIGURATION:-log4j2.xml}" odradek-tools
 # Options are lists of words.
