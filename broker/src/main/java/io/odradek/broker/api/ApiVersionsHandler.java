@@ -14,6 +14,7 @@ import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.ApiVersionsResponse.ApiVersion;
 import io.odradek.wire.message.ApiVersionsResponse.FinalizedFeatureKey;
 import io.odradek.wire.message.ApiVersionsResponse.SupportedFeatureKey;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     private final String clusterId;
     private final int nodeId;
     private final List<ApiHandler<?>> served;
+    private final List<ApiVersion> versions;
 
     /**
      * @param others every other handler of the same port
@@ -43,13 +45,17 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         this.served = new HandlerRegistry(
                         Stream.concat(others.stream(), Stream.of(this)).toList())
                 .all();
+        this.versions = served.stream().map(ApiVersionsHandler::versions).toList();
     }
 
     private List<ApiVersion> offered() {
-        return served.stream()
-                .filter(ApiHandler::isOffered)
-                .map(ApiVersionsHandler::versions)
-                .toList();
+        List<ApiVersion> offered = new ArrayList<>(served.size());
+        for (int i = 0; i < served.size(); i++) {
+            if (served.get(i).isOffered()) {
+                offered.add(versions.get(i));
+            }
+        }
+        return offered;
     }
 
     private static ApiVersion versions(ApiHandler<?> handler) {
