@@ -68,8 +68,8 @@ final class CompareWithKafka implements Callable<Integer> {
 
     private String heading() {
         return """
-        Medians of %d rounds by turns (lowest to highest); three nodes and the load share %d cores;
-        replication factor 3, min.insync.replicas 2, acks=all unless said.
+        Medians of %d rounds by turns (lowest to highest); the nodes and the load share %d cores;
+        three nodes, replication factor 3, min.insync.replicas 2, acks=all unless said.
         """.formatted(options.rounds, Runtime.getRuntime().availableProcessors());
     }
 }

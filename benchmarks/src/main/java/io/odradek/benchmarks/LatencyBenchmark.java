@@ -11,6 +11,7 @@ record LatencyBenchmark(int seconds) implements Benchmark {
     private static final int PARTITIONS = 6;
     private static final int RECORD_BYTES = 1_000;
     private static final int PER_SECOND = 2_000;
+    private static final int WARM_UP_SECONDS = 10;
 
     /** At once, and the client's default. */
     private static final int[] LINGERS_MS = {0, 5};
@@ -37,7 +38,14 @@ record LatencyBenchmark(int seconds) implements Benchmark {
     private PacedProducer.Report load(ProcessCluster cluster, int linger, String topic) throws Exception {
         cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
         return new PacedProducer.Order(
-                        cluster.bootstrap(), topic, PARTITIONS, RECORD_BYTES, PER_SECOND, linger, seconds)
+                        cluster.bootstrap(),
+                        topic,
+                        PARTITIONS,
+                        RECORD_BYTES,
+                        PER_SECOND,
+                        linger,
+                        WARM_UP_SECONDS,
+                        seconds)
                 .run();
     }
 

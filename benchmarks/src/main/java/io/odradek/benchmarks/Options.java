@@ -52,6 +52,19 @@ final class Options {
     int coldSeconds = 60;
 
     @Option(
+            names = "--tail-minutes",
+            paramLabel = "N",
+            description = "How long tails measures; default ${DEFAULT-VALUE}.")
+    int tailMinutes = 3;
+
+    @Option(
+            names = "--tail-rate",
+            paramLabel = "N",
+            description =
+                    "Records a second in tails: half of what the slowest contender takes; default ${DEFAULT-VALUE}.")
+    int tailRate = 5_000;
+
+    @Option(
             names = "--out",
             paramLabel = "FOLDER",
             description = "Where the table and the samples go; default ${DEFAULT-VALUE}.")

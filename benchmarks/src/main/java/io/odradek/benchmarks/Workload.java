@@ -10,6 +10,7 @@ enum Workload {
     TINY,
     CONSUME,
     LATENCY,
+    TAILS,
     TRANSACTIONS,
     SECURE,
     QUOTA,
@@ -29,6 +30,7 @@ enum Workload {
             case TINY -> new TinyBenchmark(options.seconds);
             case CONSUME -> new ConsumeBenchmark(options.seconds);
             case LATENCY -> new LatencyBenchmark(options.seconds);
+            case TAILS -> new TailsBenchmark(options.tailMinutes, options.tailRate);
             case TRANSACTIONS -> new TransactionsBenchmark(options.seconds);
             case SECURE -> new SecureBenchmark(options.seconds);
             case QUOTA -> new QuotaBenchmark();

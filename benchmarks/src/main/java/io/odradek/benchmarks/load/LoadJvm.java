@@ -7,11 +7,17 @@ import java.time.Duration;
 
 /** Runs one of our load programs in a JVM of its own: an order goes in, a report comes out. */
 final class LoadJvm {
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private LoadJvm() {}
 
     static <R> R run(Class<?> program, Record order, Class<R> report) {
+        return run(program, order, report, PATIENCE);
+    }
+
+    static <R> R run(Class<?> program, Record order, Class<R> report, Duration patience) {
         String out = Command.of(
                         Command.currentJava(),
                         "-Xmx2g",
@@ -19,7 +25,7 @@ final class LoadJvm {
                         System.getProperty("java.class.path"),
                         program.getName(),
                         write(order))
-                .within(Duration.ofMinutes(10))
+                .within(patience)
                 .run()
                 .ok();
         return read(out, report);

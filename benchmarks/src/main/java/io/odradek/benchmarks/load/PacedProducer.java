@@ -2,6 +2,8 @@ package io.odradek.benchmarks.load;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -22,35 +24,55 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * records, too, that it kept from being sent.
  */
 public final class PacedProducer {
-    private static final int WARM_UP_SECONDS = 10;
 
     /** Stands in records of the warm-up, instead of the time they were due. */
     private static final long NOT_MEASURED = 0;
 
     private final Order order;
     private final int records;
+    private final double[] longestMs;
+    private long beganMs;
 
     /**
      * @param topic an empty one
      * @param seconds how long to measure
      */
     public record Order(
-            String bootstrap, String topic, int partitions, int recordBytes, int perSecond, int lingerMs, int seconds) {
+            String bootstrap,
+            String topic,
+            int partitions,
+            int recordBytes,
+            int perSecond,
+            int lingerMs,
+            int warmUpSeconds,
+            int seconds) {
         /** In a JVM of its own. */
         public Report run() {
-            return LoadJvm.run(PacedProducer.class, this, Report.class);
+            return LoadJvm.run(PacedProducer.class, this, Report.class, LoadJvm.PATIENCE.plusSeconds(seconds));
         }
     }
 
     /**
      * @param acknowledged until the producer has the answer
      * @param delivered until the consumer has the record
+     * @param beganMs when the first measured record was due, by the wall clock
+     * @param longestEachSecond wait for an answer, in milliseconds, of the records that were due in it
      */
-    public record Report(Latency acknowledged, Latency delivered) {}
+    public record Report(Latency acknowledged, Latency delivered, long beganMs, List<Double> longestEachSecond) {
+        /** Of the seconds that began between these times. */
+        public double longestMs(long fromMs, long untilMs) {
+            return IntStream.range(0, longestEachSecond.size())
+                    .filter(i -> beganMs + i * 1_000L >= fromMs && beganMs + i * 1_000L < untilMs)
+                    .mapToDouble(longestEachSecond::get)
+                    .max()
+                    .orElse(0);
+        }
+    }
 
     private PacedProducer(Order order) {
         this.order = order;
-        this.records = (WARM_UP_SECONDS + order.seconds) * order.perSecond;
+        this.records = (order.warmUpSeconds + order.seconds) * order.perSecond;
+        this.longestMs = new double[order.seconds];
     }
 
     public static void main(String[] args) throws Exception {
@@ -58,8 +80,11 @@ public final class PacedProducer {
         try (var reader = Executors.newSingleThreadExecutor()) {
             var delivered = reader.submit(load::read);
             var acknowledged = load.send();
-            System.out.println(
-                    LoadJvm.write(new Report(Latency.ofNanos(acknowledged), Latency.ofNanos(delivered.get()))));
+            System.out.println(LoadJvm.write(new Report(
+                    Latency.ofNanos(acknowledged),
+                    Latency.ofNanos(delivered.get()),
+                    load.beganMs,
+                    Arrays.stream(load.longestMs).boxed().toList())));
         }
     }
 
@@ -72,15 +97,19 @@ public final class PacedProducer {
         // Closing the producer waits for every answer.
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             long began = System.nanoTime();
+            beganMs = System.currentTimeMillis() + order.warmUpSeconds * 1_000L;
             for (int i = 0; i < records; i++) {
                 long due = began + i * TimeUnit.SECONDS.toNanos(1) / order.perSecond;
                 waitUntil(due);
-                boolean measured = i >= WARM_UP_SECONDS * order.perSecond;
+                int second = i / order.perSecond - order.warmUpSeconds;
+                boolean measured = second >= 0;
                 var _ = producer.send(record(i % order.partitions, measured ? due : NOT_MEASURED), (_, failure) -> {
                     if (failure != null) {
                         LoadJvm.fail(failure);
                     } else if (measured) {
-                        latencies.recordValue(System.nanoTime() - due);
+                        long waited = System.nanoTime() - due;
+                        latencies.recordValue(waited);
+                        longestMs[second] = Math.max(longestMs[second], waited / 1e6);
                     }
                 });
             }
