@@ -3,6 +3,7 @@ package io.odradek.log.journal;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.OpenFilesException;
+import io.odradek.log.io.Syncs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * room: what the journal does not take, its log flushes itself.
  *
  * <p>After a start it gives logs back what a power cut took ({@link #replay}), and takes nothing
- * before {@link #begin}. Thread-safe: {@link #write} holds a lock of its own, and what shards ask
- * is answered without one.
+ * before {@link #begin}. Thread-safe: {@link #write} holds a lock of its own, and shards never wait
+ * for one that is held while a disk works.
  */
 public final class Journal {
     public static final String NAME = ".journal";
@@ -140,6 +141,14 @@ public final class Journal {
         return taken;
     }
 
+    /** Its log has synced {@code segment}, and no piece of it is under way. */
+    public void synced(Path segment) {
+        JournalUpkeep working = upkeep;
+        if (working != null) {
+            working.paid(segment);
+        }
+    }
+
     /**
      * Throws what a sync in this directory has failed with. The system may have forgotten pages then,
      * and tells only the first who asks.
@@ -168,7 +177,7 @@ public final class Journal {
     }
 
     /**
-     * @param clean whether every log was closed cleanly: then the file goes, unless a log that could
+     * @param clean whether the logs in use were closed cleanly: then the file goes, unless a log that could
      *     not be opened still needs it
      */
     public synchronized void close(boolean clean) throws IOException {
@@ -179,6 +188,10 @@ public final class Journal {
         }
         closeFile();
         if (clean && backlog == null && failure == null) {
+            // A log may have been put down before, as on its way to another directory.
+            for (Path segment : working == null ? List.<Path>of() : working.unsynced()) {
+                Syncs.byName(disk, segment);
+            }
             disk.delete(path);
         }
     }

@@ -1,6 +1,5 @@
 package io.odradek.log.journal;
 
-import io.odradek.log.io.BlockedPathException;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
@@ -8,11 +7,13 @@ import io.odradek.log.io.OpenFilesException;
 import io.odradek.log.io.Syncs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes room in the journal beside its writer: lets the file grow, and syncs the segments whose
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * lock around the ring, which is never held while a disk works.
  */
 final class JournalUpkeep {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalUpkeep.class);
+
     /** A journal takes this part of what is free on its disk, at most. */
     private static final int FREE_SPACE_PART = 64;
 
@@ -61,6 +64,18 @@ final class JournalUpkeep {
         if (ring != null) {
             ring.holds(piece.segment(), piece.length());
         }
+    }
+
+    /** See {@link Ring#paid}. */
+    synchronized void paid(Path segment) {
+        if (ring != null) {
+            ring.paid(segment);
+        }
+    }
+
+    /** See {@link Ring#unsynced}. */
+    synchronized List<Path> unsynced() {
+        return ring == null ? List.of() : ring.unsynced();
     }
 
     /** Has done what there is to do; what a full disk refused is tried again. */
@@ -129,10 +144,15 @@ final class JournalUpkeep {
         }
         try {
             disk.open(path, Disk.Mode.CREATE).close();
-        } catch (AccessDeniedException | BlockedPathException notHere) {
+            fill(0, bytes);
+        } catch (DiskFullException | OpenFilesException later) {
+            return false;
+        } catch (IOException e) {
+            // Some file systems refuse direct writes only now. A disk that is broken tells the logs so, too.
+            LOG.warn("Flushes in {} go without a journal, and are slower: {}", directory, e.toString());
+            end();
             return false;
         }
-        fill(0, bytes);
         disk.syncDirectory(directory);
         var begun = new Ring(bytes);
         begun.prepared();

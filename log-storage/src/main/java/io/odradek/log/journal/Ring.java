@@ -4,9 +4,11 @@ import io.odradek.log.io.Disk;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +100,18 @@ final class Ring {
     void synced() {
         syncing = null;
         syncingSince = Long.MAX_VALUE;
+    }
+
+    /** Its own log has synced it. */
+    void paid(Path segment) {
+        debts.remove(segment);
+        heavy.remove(segment);
+    }
+
+    /** All that are not known to be synced. */
+    List<Path> unsynced() {
+        return Stream.concat(Stream.ofNullable(syncing), debts.keySet().stream())
+                .toList();
     }
 
     /** Where the file is to grow by a part; -1 if it need not. */

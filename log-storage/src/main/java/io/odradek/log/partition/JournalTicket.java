@@ -142,6 +142,9 @@ public final class JournalTicket {
     /** The log's own files are durable up to {@code end}, and {@code change} is made. */
     void synced(Place end, Change change) {
         durable = end;
+        if (journal != null && unsynced != null) {
+            journal.synced(unsynced);
+        }
         unsynced = null;
         if (change.touchesNames()) {
             held = change.issued;

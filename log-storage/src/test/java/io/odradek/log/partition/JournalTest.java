@@ -271,6 +271,34 @@ final class JournalTest {
     }
 
     @Test
+    void aCleanCloseSyncsWhatWasPutDownBeforeAndNothingElse() throws IOException {
+        startWritten(20, LARGE);
+        assertEquals(20, appendToAll(10));
+        List<List<String>> written = records();
+        for (int i = 0; i < logs.size(); i++) {
+            logs.get(i).close(i >= 15);
+        }
+        long syncs = sim.operations(SimDisk.Operation.SYNC);
+        journal.close(true);
+        assertEquals(syncs + 15, sim.operations(SimDisk.Operation.SYNC));
+        sim.syncDirectory(root);
+        sim.crash();
+        start(20, LARGE);
+        assertEquals(written, records());
+    }
+
+    @Test
+    void aFileSystemThatRefusesItsWritesGoesWithout() throws IOException {
+        start(1, SMALL);
+        appendToAll(10);
+        sim.failNext(SimDisk.Operation.WRITE, 1);
+        keepUp();
+        assertEquals(0, appendToAll(10));
+        assertEquals(List.of(), failures);
+        assertAllSurvivesAPowerCut();
+    }
+
+    @Test
     void withoutBytesThereIsNone() throws IOException {
         startWritten(1, 0);
         assertNull(append(logs.getFirst(), 10).journal());
