@@ -47,6 +47,7 @@ public final class NothingUnboundedGrew implements ClusterChecker {
             Map.entry("TermRanges.ranges", c -> c.metadataTerm() + 3L),
             Map.entry("RaftLog.cache", c -> 2 * c.metadataOffset() + 512),
             Map.entry("Append.entries", c -> 2 * c.metadataOffset() + 512),
+            Map.entry("AppendRequest.entries", c -> 2 * c.metadataOffset() + 512),
             Map.entry("RecentChanges.changes", c -> c.metadataOffset() + 1));
 
     private int looks;
