@@ -9,24 +9,38 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 
 /**
- * Where the parts of answers leave. The system sends those of files by itself; where TLS encrypts, they
- * are read in portions, the next when the client has room for it, and what follows them waits. Confined
- * to the connection's loop.
+ * Where the parts of answers leave. The system sends those of files by itself. Where TLS encrypts, they are read in
+ * portions, the next when the client has room for it; what stands around them is put into the same portions, which TLS
+ * would else copy once more to join them. Confined to the connection's loop.
  */
 final class Outlet {
+    private static final int PORTION_BYTES_MIN = 32 << 10;
+
     private final boolean encrypts;
+
+    /** Buffers and regions. */
     private final ArrayDeque<Object> waiting = new ArrayDeque<>(0);
-    private long sentOfFirst;
+
+    private long waitingBytes;
+    private int waitingRegions;
+    private long sentOfRegion;
 
     Outlet(boolean encrypts) {
         this.encrypts = encrypts;
     }
 
+    /** @param message a {@code ByteBuf} or a {@link ReadableRegion}; where TLS encrypts, it leaves by {@link #sendMore} */
     void send(ChannelHandlerContext context, Object message) {
-        if (waiting.isEmpty() && !(encrypts && message instanceof ReadableRegion)) {
+        if (!encrypts) {
             write(context, message);
+            return;
+        }
+        waiting.add(message);
+        if (message instanceof ReadableRegion region) {
+            waitingBytes += region.count();
+            waitingRegions++;
         } else {
-            waiting.add(message);
+            waitingBytes += ((ByteBuf) message).readableBytes();
         }
     }
 
@@ -40,45 +54,64 @@ final class Outlet {
      * @return false when nothing does
      */
     boolean sendMore(ChannelHandlerContext context) throws IOException {
-        Object first = waiting.peek();
-        if (first == null) {
+        if (waiting.isEmpty()) {
             return false;
         }
-        if (first instanceof ReadableRegion region) {
-            write(context, portion(context, region));
-            if (sentOfFirst < region.count()) {
-                // Encrypted while the processor's cache still has it.
-                context.flush();
-                return true;
+        if (waitingRegions == 0) {
+            // They are in memory already.
+            waitingBytes = 0;
+            while (!waiting.isEmpty()) {
+                write(context, waiting.remove());
             }
-            sentOfFirst = 0;
-            region.release();
-        } else {
-            write(context, first);
+            return true;
         }
-        var _ = waiting.remove();
+        write(context, portion(context));
+        if (!waiting.isEmpty()) {
+            // Encrypted while the processor's cache still has it.
+            context.flush();
+        }
         return true;
     }
 
-    private ByteBuf portion(ChannelHandlerContext context, ReadableRegion region) throws IOException {
-        int bytes = (int) Math.min(Tls.PORTION_BYTES, region.count() - sentOfFirst);
-        ByteBuf buffer = context.alloc().directBuffer(bytes, bytes);
+    private ByteBuf portion(ChannelHandlerContext context) throws IOException {
+        long most = Math.clamp(context.channel().bytesBeforeUnwritable(), PORTION_BYTES_MIN, Tls.PORTION_BYTES);
+        // All of one size, so that no crumb costs a system call of its own.
+        int bytes = (int) Math.ceilDiv(waitingBytes, Math.max(1, Math.ceilDiv(waitingBytes, most)));
+        ByteBuf portion = context.alloc().directBuffer(bytes, bytes);
         try {
-            while (buffer.isWritable()) {
-                int read = region.read(
-                        buffer.nioBuffer(buffer.writerIndex(), buffer.writableBytes()),
-                        sentOfFirst + buffer.writerIndex());
-                if (read < 0) {
-                    throw new EOFException("A truncation has shortened what is being sent");
-                }
-                buffer.writerIndex(buffer.writerIndex() + read);
+            while (!waiting.isEmpty() && fill(portion, waiting.element())) {
+                ReferenceCountUtil.release(waiting.remove());
             }
         } catch (IOException | RuntimeException e) {
-            buffer.release();
+            portion.release();
             throw e;
         }
-        sentOfFirst += bytes;
-        return buffer;
+        waitingBytes -= bytes;
+        return portion;
+    }
+
+    /** Returns whether the rest of the part had room. */
+    private boolean fill(ByteBuf portion, Object part) throws IOException {
+        if (!(part instanceof ReadableRegion region)) {
+            ByteBuf buffer = (ByteBuf) part;
+            portion.writeBytes(buffer, Math.min(buffer.readableBytes(), portion.writableBytes()));
+            return !buffer.isReadable();
+        }
+        while (sentOfRegion < region.count()) {
+            int bytes = (int) Math.min(portion.writableBytes(), region.count() - sentOfRegion);
+            if (bytes == 0) {
+                return false;
+            }
+            int read = region.read(portion.nioBuffer(portion.writerIndex(), bytes), sentOfRegion);
+            if (read < 0) {
+                throw new EOFException("A truncation has shortened what is being sent");
+            }
+            portion.writerIndex(portion.writerIndex() + read);
+            sentOfRegion += read;
+        }
+        sentOfRegion = 0;
+        waitingRegions--;
+        return true;
     }
 
     void close() {

@@ -16,10 +16,10 @@ import javax.net.ssl.SSLParameters;
  */
 public final class Tls {
     /**
-     * So much of an answer is encrypted into one buffer: eight records of TLS, which with their headers and tags still fit two of the
-     * largest segments that TCP hands on.
+     * At most so much of an answer is encrypted into one buffer: a quarter of what consumers ask of a partition, with
+     * room for what stands around it. Larger ones outgrow a processor's cache.
      */
-    public static final int PORTION_BYTES = 127 << 10;
+    public static final int PORTION_BYTES = 264 << 10;
 
     private final TlsSettings settings;
     private final KeyRing<Contexts> ring;
