@@ -9,6 +9,7 @@ import io.odradek.tools.cli.Failure;
 import io.odradek.tools.partitions.Placement;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ final class Mover {
     private final Remainder all;
     private final Set<Integer> needed;
     private final long begunMs;
+    private long nextWaveMs;
     private int movesDone;
     private long bytesDone;
     private int skipped;
@@ -52,6 +54,7 @@ final class Mover {
         needed = all.brokers();
         needed.addAll(cluster.brokers());
         begunMs = time.nowMs();
+        nextWaveMs = begunMs;
     }
 
     /** Returns how many moves were made. */
@@ -62,15 +65,8 @@ final class Mover {
         List<Setting> standing = both(journal.traces().throttles(), rates);
         journal.note(Traces.of(standing));
         throttles.add(rates);
-        long dueMs = time.nowMs();
-        for (List<Move> wave : Waves.of(all.moves(), width)) {
-            long restMs = dueMs - time.nowMs();
-            if (restMs > 0) {
-                time.sleep(restMs);
-            }
-            dueMs = time.nowMs() + Waves.APART_SECONDS * 1_000;
-            move(wave, standing);
-            count(new Remainder(wave, List.of()));
+        for (List<List<Move>> stretch : Waves.inStretches(Waves.of(all.moves(), width))) {
+            moveThrottled(stretch, standing);
         }
         for (List<Shift> wave : Waves.ofShifts(all.shifts())) {
             shift(wave, standing);
@@ -79,7 +75,26 @@ final class Mover {
         return movesDone - skipped;
     }
 
-    private void move(List<Move> planned, List<Setting> standing) {
+    private void moveThrottled(List<List<Move>> waves, List<Setting> standing) {
+        check();
+        List<Setting> lists =
+                throttles.missingReplicas(waves.stream().flatMap(List::stream).toList());
+        List<Setting> set = both(standing, lists);
+        journal.note(Traces.of(set));
+        throttles.add(lists);
+        for (List<Move> wave : waves) {
+            long restMs = nextWaveMs - time.nowMs();
+            if (restMs > 0) {
+                time.sleep(restMs);
+            }
+            nextWaveMs = time.nowMs() + Waves.APART_SECONDS * 1_000;
+            move(wave, set);
+            count(new Remainder(wave, List.of()));
+        }
+        throttles.remove(lists);
+    }
+
+    private void move(List<Move> planned, List<Setting> throttlesSet) {
         check();
         refuseIfReassigning(cluster);
         var placements = cluster.placements(Remainder.topics(planned));
@@ -87,12 +102,15 @@ final class Mover {
                 .filter(m -> isAsPlanned(m, placements.get(m.partition())))
                 .toList();
         skipped += planned.size() - wave.size();
-        List<Setting> lists = throttles.missingReplicas(wave);
-        journal.note(new Traces(wave, List.of(), both(standing, lists)));
-        throttles.add(lists);
-        cluster.reassign(wave.stream().collect(Collectors.toMap(Move::partition, Move::to)));
+        journal.note(new Traces(wave, List.of(), throttlesSet));
+        for (int i = 0; i < wave.size(); i++) {
+            if (i > 0) {
+                time.sleep(Waves.gapMs(wave.size()));
+                check();
+            }
+            cluster.reassign(Map.of(wave.get(i).partition(), wave.get(i).to()));
+        }
         await(() -> lookAtMoves(wave));
-        throttles.remove(lists);
     }
 
     static void refuseIfReassigning(Cluster cluster) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ public final class Waves {
 
     /** A change of leader makes its producers wait for a moment, so few change at once. */
     private static final int PARTITIONS_MAX = 50;
+
+    private static final int STRETCH_WAVES = 10;
 
     private Waves() {}
 
@@ -31,6 +34,19 @@ public final class Waves {
                                         move.newcomers().stream().map(id -> "receives " + id))
                                 .toList()
                         : List.of("leads " + move.to().getFirst()));
+    }
+
+    /**
+     * The pause between the beginnings of two moves of a wave. Each makes every broker and controller work for some
+     * milliseconds; together they would keep producers waiting.
+     */
+    static long gapMs(int moves) {
+        return APART_SECONDS * 1_000 / moves;
+    }
+
+    /** Waves that are throttled together: a change of a topic's throttles makes brokers look at all its partitions. */
+    static List<List<List<Move>>> inStretches(List<List<Move>> waves) {
+        return waves.stream().gather(Gatherers.windowFixed(STRETCH_WAVES)).toList();
     }
 
     /** How long the moves take even with nothing to copy. */

@@ -129,7 +129,15 @@ final class BalancerTest implements Progress.Listener {
     }
 
     @Test
+    void smallMovesOfAWaveDoNotComeAtOnce() {
+        balancer().execute(RUN);
+        assertArrived(RUN);
+        assertEquals(1, cluster.mostAtOnce);
+    }
+
+    @Test
     void aRunGoesInWavesAndRollingBackTwiceIsRollingBackOnce() {
+        cluster.copyMs = 5_000;
         balancer().execute(RUN);
         assertArrived(RUN);
         assertEquals(2, cluster.mostAtOnce);
