@@ -197,9 +197,11 @@ final class StrangersIT {
         var said = new ByteArrayOutputStream();
         kind.speech.say(new DataOutputStream(said));
 
-        long began = System.nanoTime();
+        long due = System.nanoTime();
         for (int i = 0; i < OF_EACH; i++) {
-            LockSupport.parkNanos(began + i * 1_000_000_000L / kind.pace - System.nanoTime());
+            // Time that was lost is not made up for by a flood.
+            due = Math.max(due + 1_000_000_000L / kind.pace, System.nanoTime());
+            LockSupport.parkNanos(due - System.nanoTime());
             var socket = new Socket();
             open.add(socket);
             var home = InetAddress.getByAddress(new byte[] {127, 1, (byte) (i >> 8), (byte) i});
@@ -288,20 +290,20 @@ final class StrangersIT {
         try (var cluster = ProcessCluster.start(spec)) {
             cluster.createTopic(TOPIC, 1, 1, Map.of());
             cluster.createTopic("timed", 1, 1, Map.of());
-            cluster.createTopic(PACKED, 1, 1, Map.of());
+            cluster.createTopic(PACKED, 1, 1, Map.of("retention.ms", "-1")); // Its records are of 1970.
             Map<String, Object> client = cluster.client(Map.of("linger.ms", "0"));
             var bytes = new ByteArraySerializer();
             try (var steady = new SteadyProducer(client, TOPIC, 1, 100, 100);
                     var timed = new KafkaProducer<>(client, bytes, bytes)) {
                 p99(timed, asLongAsAKindTakes());
                 double before = p99(timed, asLongAsAKindTakes());
-                var report = new StringBuilder(
-                        "%d strangers of each kind; p99 of others: %.1f ms without them%n".formatted(OF_EACH, before));
+                System.out.printf("StrangersIT: %d of each kind; p99 of others %.2f ms before them%n", OF_EACH, before);
                 var ports = cluster.node(1).config();
                 for (Kind kind : kinds(ports.kafkaPort(), ports.controllerPort(), sasl, tls)) {
                     if (!ONLY.matcher(kind.name).find()) {
                         continue;
                     }
+                    long began = System.nanoTime();
                     var strangers = CompletableFuture.runAsync(() -> {
                         try {
                             come(kind);
@@ -310,14 +312,19 @@ final class StrangersIT {
                         }
                     });
 
-                    report.append("  %.1f ms: %s%n".formatted(p99(timed, () -> !strangers.isDone()), kind.name));
+                    double meanwhile = p99(timed, () -> !strangers.isDone());
                     strangers.get();
+                    System.out.printf(
+                            "StrangersIT: %.2f ms: %s, %.0f a second%n",
+                            meanwhile, kind.name, OF_EACH * 1e9 / (System.nanoTime() - began));
                 }
-                report.append("  %.1f ms: none, afterwards%n".formatted(p99(timed, asLongAsAKindTakes())));
-                askWhatTakesMuchMemory(cluster);
+                System.out.printf("StrangersIT: %.2f ms: none, afterwards%n", p99(timed, asLongAsAKindTakes()));
+                if (ONLY.pattern().isEmpty()) {
+                    askWhatTakesMuchMemory(cluster);
+                }
                 Verdict verdict = Verdict.of(steady.finish(), TopicReader.readAll(client, TOPIC, 1));
                 long memory = mostMemoryKb(cluster.node(1).pid());
-                System.out.println("StrangersIT: " + report + "  memory: " + (memory >> 10) + " MiB; " + verdict);
+                System.out.println("StrangersIT: memory: " + (memory >> 10) + " MiB; " + verdict);
                 assertTrue(verdict.clean(), verdict::toString);
                 assertTrue(memory < MEMORY_MAX_KB, () -> memory + " KiB");
             } finally {

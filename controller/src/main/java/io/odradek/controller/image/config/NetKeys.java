@@ -67,8 +67,12 @@ public final class NetKeys {
             102_400,
             -1,
             "Receive buffer of a connection (SO_RCVBUF); -1: the system's.");
-    public static final ConfigKey<Integer> BACKLOG =
-            ofInt("socket.listen.backlog.size", 50, 1, "Connections that may wait to be accepted.");
+    public static final ConfigKey<Integer> BACKLOG = ofInt(
+            "socket.listen.backlog.size",
+            4096,
+            1,
+            "Connections that may wait to be accepted, as far as the system allows. Who comes beyond that tries again a"
+                    + " second later, so Apache Kafka's default, 50, lets a crowd keep others out.");
     public static final ConfigKey<Integer> REQUEST_BYTES = ofInt(
             "socket.request.max.bytes",
             100 << 20,
