@@ -15,6 +15,7 @@ final class Followed {
 
     private final HostedPartition partition;
     private final int leaderEpoch;
+    private final FetchPauses pauses = new FetchPauses();
     private Mention due = Mention.START;
     private long startedBy = Long.MAX_VALUE;
     private boolean paused;
@@ -91,6 +92,10 @@ final class Followed {
 
     void credit(long bytes) {
         credit = bytes;
+    }
+
+    FetchPauses pauses() {
+        return pauses;
     }
 
     boolean paused() {

@@ -42,7 +42,6 @@ import org.slf4j.LoggerFactory;
 final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
     private static final int IN_FLIGHT_MAX = 4;
-    private static final long PAUSE_NANOS = 100_000_000;
 
     /** How many times the usual wait a request may be parked while there is nothing to tell. */
     private static final int QUIET_WAITS_MAX = 16;
@@ -379,6 +378,6 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
                                 mention(key);
                             }
                         },
-                        PAUSE_NANOS);
+                        from.pauses().nanosAfter(error));
     }
 }

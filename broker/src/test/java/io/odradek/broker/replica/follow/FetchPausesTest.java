@@ -1,0 +1,28 @@
+package io.odradek.broker.replica.follow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.wire.api.ErrorCode;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class FetchPausesTest {
+    @Test
+    void aLeaderThatHasNotHeardOfItsElectionIsAskedAgainSoon() {
+        assertEquals(List.of(2L, 4L, 8L, 16L, 32L, 64L, 100L, 100L), pausesMs(ErrorCode.UNKNOWN_LEADER_EPOCH, 8));
+    }
+
+    @Test
+    void otherErrorsAreGivenTime() {
+        assertEquals(List.of(100L, 100L), pausesMs(ErrorCode.KAFKA_STORAGE_ERROR, 2));
+    }
+
+    private static List<Long> pausesMs(ErrorCode error, int times) {
+        FetchPauses pauses = new FetchPauses();
+        return Stream.generate(() -> TimeUnit.NANOSECONDS.toMillis(pauses.nanosAfter(error)))
+                .limit(times)
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Fetching from leaders. */
+@NullMarked
+package io.odradek.broker.replica.follow;
+
+import org.jspecify.annotations.NullMarked;
