@@ -75,10 +75,16 @@ awk 'BEGIN { line = sprintf("%0999d", 0); for (i = 0; i < 40000; i++) print line
 "$bin/kafka-console-consumer.sh" --bootstrap-server "$server" --topic train --from-beginning --max-messages 40000 --timeout-ms 30000 > /dev/null 2>&1 \
   || said 'served no consumer'
 "$bin/kafka-configs.sh" --bootstrap-server "$server" --alter --group queue --add-config share.auto.offset.reset=earliest > /dev/null
-"$bin/kafka-console-share-consumer.sh" --bootstrap-server "$server" --topic train --group queue --max-messages 40000 --timeout-ms 30000 > /dev/null 2>&1 \
-  || said 'served no share group'
+share() {
+  "$bin/kafka-console-share-consumer.sh" --bootstrap-server "$server" --topic train --group queue --max-messages "$1" --timeout-ms 30000 > /dev/null 2>&1 \
+    || said 'served no share group'
+}
+# Every other one of these is never due. So the group's state is in many pieces, which are loaded again after the failover.
+awk 'BEGIN { for (i = 0; i < 20000; i++) printf "delivery.time:%s%06d\tlater\n", i % 2 ? "9000000" : "1000000", i }' | produce --reader-property parse.headers=true
+share 50000
 end "${nodes[3]}"
 seq 1 1000 | produce
+share 1000
 "$bin/kafka-topics.sh" --bootstrap-server "$server" --create --topic trained --partitions 6 --replication-factor 2 > /dev/null
 
 echo 'Training the commands'

@@ -17,6 +17,7 @@ import io.odradek.it.queue.ShareAdmin;
 import io.odradek.it.queue.Workers;
 import io.odradek.it.queue.Workers.Delivery;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,10 +103,7 @@ final class QueuesIT {
             for (int i = 0; i < victims.size(); i++) {
                 write(jobs, part);
                 long busy = (long) i * part + part / 4;
-                Await.until(
-                        "the workers are busy",
-                        PATIENCE,
-                        () -> workers.deliveries().size() > busy);
+                Await.until("the workers are busy", PATIENCE, () -> workers.count() > busy);
                 long killedMs = System.currentTimeMillis();
                 NodeProcess victim = cluster.leader(victims.get(i));
                 victim.kill();
@@ -281,17 +279,14 @@ final class QueuesIT {
             producer.flush();
             long writtenMs = System.currentTimeMillis();
             Duration deadline = PATIENCE.plusSeconds(seconds);
-            Await.until("a third has come", deadline, () -> workers.deliveries().size() > records / 3);
+            Await.until("a third has come", deadline, () -> workers.count() > records / 3);
             NodeProcess leader = cluster.leader(reminders);
             long stoppedMs = System.currentTimeMillis();
             leader.stop(PATIENCE);
             leader.start();
             awaitWhole(reminders);
             long backMs = System.currentTimeMillis();
-            Await.until(
-                    "all have come",
-                    deadline,
-                    () -> workers.deliveries().size() > records && workers.records() > records);
+            Await.until("all have come", deadline, () -> workers.count() > records && workers.records() > records);
             group.awaitStart(reminders, records + 1, PATIENCE);
 
             Map<String, List<Long>> late = new TreeMap<>();
@@ -309,6 +304,11 @@ final class QueuesIT {
                 }
             }
             late.forEach((when, ms) -> System.out.println("QueuesIT: due " + when + ": " + lateness(ms)));
+            StringBuilder logs = new StringBuilder();
+            for (NodeProcess node : cluster.nodes()) {
+                logs.append(Files.readString(node.logFile()));
+            }
+            assertTrue(logs.indexOf("goes on in reminders-0 with what this broker kept ready") >= 0, "no standby led");
         }
     }
 

@@ -135,7 +135,8 @@ public final class BrokerCore {
         this.groups = openGroups();
         this.transactions = openTransactions();
         this.shares = new HostedCoordinators<>(
-                new CoordinatorKind<>(CoordinatorTopics.SHARES, ShareCoordinator::new, CoordinatorRecord::readShare),
+                new CoordinatorKind<>(
+                        CoordinatorTopics.SHARES, ShareCoordinator::new, CoordinatorRecord::readShare, true),
                 ShareConfig.runtime(config),
                 replicas,
                 view,
@@ -200,7 +201,8 @@ public final class BrokerCore {
                         GroupConfig.TOPIC,
                         () -> new GroupCoordinator(
                                 settings, new SplittableRandom(ground.random().nextLong()), groupEvents),
-                        CoordinatorRecord::readGroup),
+                        CoordinatorRecord::readGroup,
+                        false),
                 GroupConfig.runtime(config),
                 replicas,
                 view,
@@ -214,7 +216,8 @@ public final class BrokerCore {
                 new CoordinatorKind<>(
                         CoordinatorTopics.TRANSACTIONS,
                         () -> new TransactionCoordinator(settings, markers),
-                        CoordinatorRecord::readTransaction),
+                        CoordinatorRecord::readTransaction,
+                        false),
                 TransactionConfig.runtime(config),
                 replicas,
                 view,

@@ -30,6 +30,7 @@ public final class ShareConfig {
                 number(config, GroupOwnKeys.SHARE_DELIVERIES, ShareKeys.DELIVERIES),
                 config.get(ShareKeys.SESSIONS_MAX),
                 config.get(ShareKeys.DELAYED_MAX),
+                config.get(ShareKeys.STANDBY_MIN),
                 config.get(ShareKeys.WRITE_TIMEOUT_MS),
                 config.get(ShareKeys.DEAD_LETTER_PREFIX),
                 config.get(ShareKeys.DEAD_LETTER_CREATION));

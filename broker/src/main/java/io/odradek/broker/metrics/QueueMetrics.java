@@ -23,6 +23,10 @@ public record QueueMetrics(QueueFigures figures) implements MultiCollector {
                 "Records that are passed over until their delivery.time",
                 figures.delayed.get());
         shown.gauge(
+                PREFIX + "standby_records",
+                "Delayed records that this broker keeps ready as a follower",
+                figures.standingBy.get());
+        shown.gauge(
                 PREFIX + "pending_dead_letters", "Dead letters that are not written yet", figures.owedLetters.get());
         shown.counter(PREFIX + "acquired_records", "Deliveries to members of share groups", figures.acquired.sum());
         shown.counter(

@@ -8,6 +8,7 @@ import io.odradek.broker.fetch.Slices;
 import io.odradek.broker.queue.rules.Acknowledgement;
 import io.odradek.broker.queue.rules.Ledger;
 import io.odradek.broker.queue.rules.ShareRules;
+import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.PartitionRead;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.partition.LogSlice;
@@ -23,6 +24,7 @@ final class Deliveries {
     private static final int SLICES_MAX = 64;
 
     private final QueueTools tools;
+    private final ShareKey key;
     private final PartitionKey partition;
     private final int leaderEpoch;
     private final Ledger ledger;
@@ -33,23 +35,33 @@ final class Deliveries {
     /** Nothing is delivered before this write is done. */
     private long confirmation;
 
+    /** When the followers are called next. */
+    private long callMs;
+
     // What the broker's figures have of this one.
     private int shownDelayed;
     private long shownHeld;
     private long shownLetters;
 
     /**
-     * @param start where to begin if {@code kept} does not say
+     * @param ledger knows what was {@code kept}
      * @param listener told whenever {@link #go} is due
      */
     Deliveries(
-            QueueTools tools, ShareKey key, String topic, ShareState kept, long start, StateWriter.Listener listener) {
+            QueueTools tools,
+            ShareKey key,
+            String topic,
+            ShareState kept,
+            Ledger ledger,
+            StateWriter.Listener listener) {
         this.tools = tools;
+        this.key = key;
+        this.callMs = tools.now().monotonicMs() + Standby.CALL_MS;
         this.partition = new PartitionKey(key.topicId(), key.partition());
         this.leaderEpoch = kept.leaderEpoch();
-        this.ledger = new Ledger(kept, start);
+        this.ledger = ledger;
         this.writer = new StateWriter(tools, key, kept.stateEpoch(), leaderEpoch, ledger, listener);
-        this.surveyor = new Surveyor(tools, partition, leaderEpoch, ledger, listener::changed);
+        this.surveyor = new Surveyor(tools, partition, leaderEpoch, ledger, Surveyor.Role.LEADER, listener::changed);
         this.letters = new DeadLetters(tools, key, topic, leaderEpoch, ledger, listener::changed);
         if (kept.startOffset() == ShareState.UNBEGUN) {
             // Else the next leader would choose a start of its own, behind what was delivered and released.
@@ -76,8 +88,27 @@ final class Deliveries {
         }
         letters.go(rules);
         writer.go();
+        long quietMs = Math.min(ledger.quietMs(now), callStandbys(now));
         // Others may make room for its delayed records.
-        return Math.min(ledger.quietMs(now), ledger.isBlocked() ? 1_000 : Long.MAX_VALUE);
+        return ledger.isBlocked() ? Math.min(quietMs, 1_000) : quietMs;
+    }
+
+    /** Where a new leader would take long to find the delayed records. Returns in how many milliseconds again. */
+    private long callStandbys(Now now) {
+        if (ledger.delayedTimes() == 0
+                || ledger.surveyed() - ledger.start() < tools.settings().standbyMin()) {
+            return Long.MAX_VALUE;
+        }
+        if (callMs <= now.monotonicMs()) {
+            callMs = now.monotonicMs() + Standby.CALL_MS;
+            @Nullable PartitionAccess led = tools.replicas().access(partition);
+            if (led != null) {
+                led.replica().isr().stream()
+                        .filter(broker -> broker != led.replica().leader())
+                        .forEach(follower -> tools.states().callStandby(follower, key, leaderEpoch));
+            }
+        }
+        return callMs - now.monotonicMs();
     }
 
     private void show(int delayed, long held, long owed) {

@@ -16,6 +16,7 @@ public final class QueueFigures {
     public final AtomicInteger sessions = new AtomicInteger();
     public final AtomicInteger partitions = new AtomicInteger();
     public final AtomicInteger delayed = new AtomicInteger();
+    public final AtomicInteger standingBy = new AtomicInteger();
     public final AtomicLong held = new AtomicLong();
     public final AtomicLong owedLetters = new AtomicLong();
     private final Map<Acknowledgement.Type, LongAdder> acknowledged = new EnumMap<>(Acknowledgement.Type.class);

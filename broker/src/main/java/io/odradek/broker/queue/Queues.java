@@ -1,10 +1,12 @@
 package io.odradek.broker.queue;
 
+import io.odradek.broker.coordinator.share.ShareKey;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.queue.rules.ShareSettings;
 import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaService;
 import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
@@ -42,6 +44,12 @@ public final class Queues {
     public void serve(ShareCall call, Consumer<ShareAnswer> done) {
         int home = home(call.member());
         queues.on(home, _ -> sessions.get(home).serve(call, done));
+    }
+
+    /** The partition's leader in that epoch wants this broker to keep the share partition ready. */
+    public void standBy(ShareKey key, int leaderEpoch) {
+        PartitionKey partition = new PartitionKey(key.topicId(), key.partition());
+        queues.on(partition, part -> part.standBy(key, partition, leaderEpoch));
     }
 
     /** Where the member's session is. */

@@ -13,10 +13,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The share partitions of one shard. Confined to it. */
+/** The share partitions of one shard: those it leads, and those it stands by for. Confined to it. */
 final class ShardQueues {
+    private static final int STANDBYS_MAX = 10_000;
+
     private final QueueTools tools;
     private final Map<ShareKey, SharePartition> partitions = new HashMap<>();
+    private final Map<ShareKey, Standby> standbys = new HashMap<>();
 
     ShardQueues(QueueTools tools) {
         this.tools = tools;
@@ -50,10 +53,28 @@ final class ShardQueues {
             if (led == null || gate != ErrorCode.NONE) {
                 return Taken.failed(gate);
             }
-            found = new SharePartition(tools, key, led, () -> partitions.remove(key));
+            @Nullable Standby standby = standbys.get(key);
+            Standby.@Nullable Ready ready =
+                    standby == null ? null : standby.handOver(led.replica().leaderEpoch());
+            found = new SharePartition(tools, key, led, ready, () -> partitions.remove(key));
             partitions.put(key, found);
         }
         return found.take(taker, want);
+    }
+
+    void standBy(ShareKey key, PartitionKey partition, int leaderEpoch) {
+        @Nullable PartitionAccess here = tools.replicas().access(partition);
+        if (here == null || !here.replica().followsInSync() || here.replica().leaderEpoch() != leaderEpoch) {
+            return;
+        }
+        @Nullable Standby standby = standbys.get(key);
+        if (standby != null && standby.leaderEpoch() != leaderEpoch) {
+            standby.end();
+        }
+        if (standbys.containsKey(key) || standbys.size() < STANDBYS_MAX) {
+            standbys.computeIfAbsent(key, _ -> new Standby(tools, key, leaderEpoch, () -> standbys.remove(key)))
+                    .called();
+        }
     }
 
     private ErrorCode gate(PartitionKey partition) {

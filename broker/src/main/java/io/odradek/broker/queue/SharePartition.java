@@ -5,6 +5,7 @@ import io.odradek.broker.coordinator.share.ShareKey;
 import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.broker.coordinator.share.Span;
 import io.odradek.broker.queue.rules.Acknowledgement;
+import io.odradek.broker.queue.rules.Ledger;
 import io.odradek.broker.queue.rules.ShareRules;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -20,12 +21,16 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One partition for one share group, while this broker leads it in one epoch and somebody wants it: loads its state,
  * knows who waits for records, and ends when it is fenced or not needed any more. Confined to its shard.
  */
 final class SharePartition implements StateWriter.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
+
     /** The wall clock may be set, so nothing that depends on it is put off for longer. */
     private static final long QUIET_MS_MAX = 10_000;
 
@@ -38,6 +43,7 @@ final class SharePartition implements StateWriter.Listener {
     private final Set<Taker> takers = new LinkedHashSet<>();
     private final SequencedSet<Taker> waiting = new LinkedHashSet<>();
     private final Pauses pauses = new Pauses();
+    private Standby.@Nullable Ready ready;
     private @Nullable Deliveries deliveries;
     private ClusterImage rulesOf;
     private ShareRules rules;
@@ -45,8 +51,12 @@ final class SharePartition implements StateWriter.Listener {
     private long timerMs;
     private boolean ended;
 
-    /** @param gone told when it has ended */
-    SharePartition(QueueTools tools, ShareKey key, PartitionAccess led, Runnable gone) {
+    /**
+     * @param ready what this broker has of it from when it followed, if anything
+     * @param gone told when it has ended
+     */
+    SharePartition(QueueTools tools, ShareKey key, PartitionAccess led, Standby.@Nullable Ready ready, Runnable gone) {
+        this.ready = ready;
         this.tools = tools;
         this.key = key;
         this.partition = led.key();
@@ -61,7 +71,7 @@ final class SharePartition implements StateWriter.Listener {
 
     private void load() {
         if (check()) {
-            tools.states().read(key, leaderEpoch, this::loaded);
+            tools.states().read(key, leaderEpoch, Standby.Ready.markOf(ready), this::loaded);
         }
     }
 
@@ -70,6 +80,22 @@ final class SharePartition implements StateWriter.Listener {
             return;
         }
         ShareState kept = outcome.state();
+        if (ready != null && outcome.error() == ErrorCode.NONE) {
+            Standby.@Nullable Ready current =
+                    ready.after(kept, outcome.mark(), tools.now().wallMs());
+            ready = null;
+            if (current != null && current.ledger().canLead()) {
+                begin(kept, current.ledger());
+                LOG.info(
+                        "The share group {} goes on in {}-{} with what this broker kept ready as a follower.",
+                        key.groupId(),
+                        topic,
+                        key.partition());
+            } else {
+                load();
+            }
+            return;
+        }
         OptionalLong start = outcome.error() != ErrorCode.NONE
                 ? OptionalLong.empty()
                 : kept.startOffset() == ShareState.UNBEGUN ? chooseStart() : OptionalLong.of(kept.startOffset());
@@ -77,7 +103,11 @@ final class SharePartition implements StateWriter.Listener {
             Shard.Timer _ = tools.after(pauses.nextMs(), this::load);
             return;
         }
-        deliveries = new Deliveries(tools, key, topic, kept, start.getAsLong(), this);
+        begin(kept, new Ledger(kept, start.getAsLong()));
+    }
+
+    private void begin(ShareState kept, Ledger ledger) {
+        deliveries = new Deliveries(tools, key, topic, kept, ledger, this);
         changed();
     }
 

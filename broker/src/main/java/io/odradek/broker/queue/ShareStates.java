@@ -1,6 +1,7 @@
 package io.odradek.broker.queue;
 
 import io.odradek.broker.coordinator.share.Delivery;
+import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.share.ShareCoordinator.Outcome;
 import io.odradek.broker.coordinator.share.ShareKey;
 import io.odradek.broker.coordinator.share.ShareState;
@@ -42,10 +43,20 @@ public final class ShareStates {
         this.topics = topics;
     }
 
-    void read(ShareKey key, int leaderEpoch, Consumer<Outcome> then) {
-        var partition = new ReadShareGroupStateRequest.PartitionData(key.partition(), leaderEpoch);
+    /** Tells a follower of the partition to keep the share partition ready. */
+    void callStandby(int follower, ShareKey key, int leaderEpoch) {
+        calls.call(follower, readRequest(key, leaderEpoch, ShareCoordinator.NO_MARK, true), (short) 0, _ -> {});
+    }
+
+    private static Request readRequest(ShareKey key, int leaderEpoch, long known, boolean standBy) {
+        var partition = new ReadShareGroupStateRequest.PartitionData(key.partition(), leaderEpoch, known);
         var topic = new ReadShareGroupStateRequest.ReadStateData(key.topicId(), List.of(partition));
-        ask(key, new ReadShareGroupStateRequest(key.groupId(), List.of(topic)), 0, response -> {
+        return new ReadShareGroupStateRequest(key.groupId(), List.of(topic), standBy);
+    }
+
+    /** See {@link ShareCoordinator#read}. */
+    void read(ShareKey key, int leaderEpoch, long known, Consumer<Outcome> then) {
+        ask(key, readRequest(key, leaderEpoch, known, false), 0, response -> {
             if (!(response instanceof ReadShareGroupStateResponse answer)) {
                 then.accept(Outcome.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE));
                 return;
@@ -56,7 +67,8 @@ public final class ShareStates {
                     .toList();
             then.accept(new Outcome(
                     ErrorCode.forCode(found.errorCode()),
-                    new ShareState(found.stateEpoch(), leaderEpoch, found.startOffset(), records)));
+                    new ShareState(found.stateEpoch(), leaderEpoch, found.startOffset(), records),
+                    found.mark()));
         });
     }
 

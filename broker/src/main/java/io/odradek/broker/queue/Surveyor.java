@@ -14,6 +14,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,21 @@ import org.jspecify.annotations.Nullable;
  * is read once, on an I/O thread, and not kept. Confined to its shard.
  */
 final class Surveyor implements FetchWatch.Subscriber {
-    private static final int BYTES = 512 << 10;
+    /** For whom it reads. */
+    enum Role {
+        LEADER(512 << 10, 0),
+        /** In small steps: its shard replicates the acknowledgements that the group's members wait for. */
+        STANDBY(64 << 10, 10);
+
+        private final int bytes;
+        private final long pauseMs;
+
+        Role(int bytes, long pauseMs) {
+            this.bytes = bytes;
+            this.pauseMs = pauseMs;
+        }
+    }
+
     private static final long AGAIN_MS = 500;
 
     /** For so long the page cache is trusted to have what was read. */
@@ -31,6 +46,7 @@ final class Surveyor implements FetchWatch.Subscriber {
     private final PartitionKey partition;
     private final int leaderEpoch;
     private final Ledger ledger;
+    private final Role role;
     private final Runnable changed;
     private FetchWatch watch;
     private boolean readsCommitted;
@@ -46,7 +62,8 @@ final class Surveyor implements FetchWatch.Subscriber {
     private long freshSinceMs;
 
     /** @param changed told when the ledger has learnt something, or there is more to read */
-    Surveyor(QueueTools tools, PartitionKey partition, int leaderEpoch, Ledger ledger, Runnable changed) {
+    Surveyor(QueueTools tools, PartitionKey partition, int leaderEpoch, Ledger ledger, Role role, Runnable changed) {
+        this.role = role;
         this.tools = tools;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
@@ -56,7 +73,8 @@ final class Surveyor implements FetchWatch.Subscriber {
     }
 
     private FetchWatch watch() {
-        var fetcher = new FetchWatch.Fetcher(-1, -1, tools.shard().nanoTime(), null, readsCommitted, true);
+        // With an empty rack, a follower serves it, too.
+        var fetcher = new FetchWatch.Fetcher(-1, -1, tools.shard().nanoTime(), "", readsCommitted, true);
         return new FetchWatch(this, fetcher, partition.topicId(), partition.partition(), partition);
     }
 
@@ -73,7 +91,7 @@ final class Surveyor implements FetchWatch.Subscriber {
         }
         long from = ledger.surveyed();
         PartitionRead read = tools.replicas()
-                .read(new Order(watch, Order.Kind.CONSUMER, from, leaderEpoch, -1, -1, BYTES, true, false));
+                .read(new Order(watch, Order.Kind.CONSUMER, from, leaderEpoch, -1, -1, role.bytes, true, false));
         @Nullable LogSlice slice = read.slice();
         if (read.logStartOffset() > from) {
             ledger.logStarts(read.logStartOffset());
@@ -109,22 +127,21 @@ final class Surveyor implements FetchWatch.Subscriber {
             return;
         }
         Now now = tools.now();
+        // Standbys have a limit of their own, so that they take nothing from what this broker leads.
+        AtomicInteger delayed = role == Role.LEADER ? tools.figures().delayed : tools.figures().standingBy;
         if (!isFresh(from)) {
             freshFrom = from;
             freshSinceMs = now.monotonicMs();
         }
-        ledger.learn(
-                survey,
-                now.wallMs(),
-                Math.max(
-                        0,
-                        tools.settings().delayedMax() - tools.figures().delayed.get()));
+        ledger.learn(survey, now.wallMs(), Math.max(0, tools.settings().delayedMax() - delayed.get()));
         busy = false;
         if (survey.damaged()) {
             damaged(survey.next());
         }
         if (survey.damaged() || survey.next() == from) {
             pause(AGAIN_MS);
+        } else if (role.pauseMs > 0) {
+            pause(role.pauseMs);
         }
         changed.run();
     }

@@ -63,6 +63,7 @@ final class MetricsReference {
             kafka_server_share_partitions | partitions | 0 while members wait: they do not reach this broker, or it leads none of their partitions.
             kafka_server_share_locked_records | records | Stays at `share.partition.max.record.locks`: more members would get nothing.
             kafka_server_share_delayed_records | records | At `group.share.max.delayed.records`: records wait behind later ones. Neighbours with one time count once.
+            kafka_server_share_standby_records | records | Near the leader's delayed records: they stay on time when this broker takes over.
             kafka_server_share_pending_dead_letters | records | Above 0 for a minute: the log says why they cannot be written.
             kafka_server_share_acquired_records_total | records | Far above the accepted ones: records are delivered again and again.
             kafka_server_share_accepted_records_total | records | What share groups get done.

@@ -61,6 +61,7 @@ final class ShareGroup {
         properties.put("share.coordinator.state.topic.min.isr", String.valueOf(load.minInSync()));
         properties.put("share.coordinator.write.timeout.ms", "1500");
         properties.put("group.share.max.delayed.records", String.valueOf(plan.delayedMax()));
+        properties.put("group.share.standby.min.records", "1");
         properties.put("group.share.min.partition.max.record.locks", "10");
         properties.put("group.share.max.record.lock.duration.ms", "3000");
         for (String bound : List.of("group.share.", "group.share.min.")) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -34,6 +35,7 @@ public final class Workers implements AutoCloseable {
 
     private final Queue<Delivery> deliveries = new ConcurrentLinkedQueue<>();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
+    private final LongAdder count = new LongAdder();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
@@ -71,6 +73,7 @@ public final class Workers implements AutoCloseable {
                             atMs,
                             type,
                             confirmed)));
+                    count.add(said.size());
                 }
             }
         } catch (InterruptedException | RuntimeException e) {
@@ -80,11 +83,21 @@ public final class Workers implements AutoCloseable {
 
     /** So far. Fails if a worker has. */
     public List<Delivery> deliveries() {
+        requireNoFailure();
+        return List.copyOf(deliveries);
+    }
+
+    /** How many deliveries those are; cheap enough to be asked all the time. */
+    public long count() {
+        requireNoFailure();
+        return count.sum();
+    }
+
+    private void requireNoFailure() {
         @Nullable Exception failure = failures.peek();
         if (failure != null) {
             throw new IllegalStateException("A worker has failed", failure);
         }
-        return List.copyOf(deliveries);
     }
 
     /** How many different records they have had. */

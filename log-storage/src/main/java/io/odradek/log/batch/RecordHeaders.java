@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * The headers of a record, made into objects one by one for who asks: each takes fifty times the two bytes that it may be, and a
@@ -50,11 +50,21 @@ final class RecordHeaders extends AbstractList<LogRecord.Header> {
     @Override
     public Iterator<LogRecord.Header> iterator() {
         ByteBuffer in = bytes.duplicate();
-        return Stream.generate(() -> next(in)).limit(count).iterator();
-    }
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return in.hasRemaining();
+            }
 
-    private static LogRecord.Header next(ByteBuffer in) {
-        ByteBuffer key = Objects.requireNonNull(Varints.readField(in), "checked by read");
-        return new LogRecord.Header(StandardCharsets.UTF_8.decode(key).toString(), Varints.readField(in));
+            @Override
+            public LogRecord.Header next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                byte[] key = new byte[Varints.readInt(in)];
+                in.get(key);
+                return new LogRecord.Header(new String(key, StandardCharsets.UTF_8), Varints.readField(in));
+            }
+        };
     }
 }

@@ -2,11 +2,15 @@ package io.odradek.broker.api.share;
 
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
+import io.odradek.broker.coordinator.share.ShareKey;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.queue.Queues;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.ReadShareGroupStateRequest;
+import io.odradek.wire.message.ReadShareGroupStateResponse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,11 +42,34 @@ public final class ShareApis {
         apis.add(ApiKey.ALTER_SHARE_GROUP_OFFSETS, 0, 0, offsets::alter, StartOffsets::alterRefusal);
         apis.add(ApiKey.DELETE_SHARE_GROUP_OFFSETS, 0, 0, offsets::delete, StartOffsets::deleteRefusal);
         apis.add(ApiKey.INITIALIZE_SHARE_GROUP_STATE, 0, StateApi.INITIALIZE, coordinators);
-        apis.add(ApiKey.READ_SHARE_GROUP_STATE, 0, StateApi.READ, coordinators);
+        apis.<ReadShareGroupStateRequest>add(
+                ApiKey.READ_SHARE_GROUP_STATE,
+                0,
+                0,
+                (_, request, responder) -> {
+                    if (request.standBy()) {
+                        responder.reply(standBy(queues, request));
+                    } else {
+                        StateApi.READ.serve(coordinators, request, responder);
+                    }
+                },
+                StateApi.READ::refusal);
         apis.add(ApiKey.WRITE_SHARE_GROUP_STATE, 1, StateApi.WRITE, coordinators);
         apis.add(ApiKey.DELETE_SHARE_GROUP_STATE, 0, StateApi.DELETE, coordinators);
         apis.add(ApiKey.READ_SHARE_GROUP_STATE_SUMMARY, 1, StateApi.SUMMARY, coordinators);
         return apis.all;
+    }
+
+    /** Nobody is told what comes of it: the leader says it again. */
+    private static Response standBy(Queues queues, ReadShareGroupStateRequest request) {
+        for (var topic : request.topics()) {
+            for (var partition : topic.partitions()) {
+                queues.standBy(
+                        new ShareKey(request.groupId(), topic.topicId(), partition.partition()),
+                        partition.leaderEpoch());
+            }
+        }
+        return new ReadShareGroupStateResponse(List.of());
     }
 
     private <Q extends Request> void add(

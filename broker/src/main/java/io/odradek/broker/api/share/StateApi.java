@@ -79,7 +79,8 @@ record StateApi<Q, T>(
                                             request.groupId(),
                                             topic.topicId(),
                                             p.partition(),
-                                            (it, key, now, out) -> it.read(key, p.leaderEpoch(), now, out)))),
+                                            (it, key, now, out) ->
+                                                    it.read(key, p.leaderEpoch(), p.knownMark(), now, out)))),
                     (key, outcome) -> new ReadShareGroupStateResponse.ReadStateResult(
                             key.topicId(),
                             List.of(new ReadShareGroupStateResponse.PartitionResult(
@@ -89,7 +90,8 @@ record StateApi<Q, T>(
                                     outcome.state().stateEpoch(),
                                     outcome.state().startOffset(),
                                     Delivery.batches(
-                                            outcome.state().records(), ReadShareGroupStateResponse.StateBatch::new)))),
+                                            outcome.state().records(), ReadShareGroupStateResponse.StateBatch::new),
+                                    outcome.mark()))),
                     ReadShareGroupStateResponse::new);
 
     static final StateApi<WriteShareGroupStateRequest, WriteShareGroupStateResponse.WriteStateResult> WRITE =

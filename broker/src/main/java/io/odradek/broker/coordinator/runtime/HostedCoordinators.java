@@ -46,7 +46,8 @@ public final class HostedCoordinators<S extends ReplicatedState> implements Coor
         this.shards = replicas.shards();
         this.metadata = metadata;
         for (int i = 0; i < shards.count(); i++) {
-            ShardCoordinators<S> part = new ShardCoordinators<>(shards.shard(i), io, kind, settings);
+            ShardCoordinators<S> part =
+                    new ShardCoordinators<>(shards.shard(i), io, kind, settings, replicas.replicas(i)::access);
             parts.add(part);
             replicas.replicas(i).tellLeaderships(kind.topic(), part);
         }

@@ -6,6 +6,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.ReadOutcome;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.util.OptionalLong;
@@ -89,8 +90,15 @@ final class Instance<S extends ReplicatedState> {
     // ------------------------------------------------------------------ life
 
     void load() {
+        finish(new Loading<>(shard, io, kind, settings.loadBytes(), partition.logStartOffset()));
+    }
+
+    /** Loads what {@code loading} has not yet. */
+    void finish(Loading<S> loading) {
         long begun = shard.nanoTime();
-        Loading<S> loading = new Loading<>(shard, io, partition, kind, settings.loadBytes(), new Loading.Listener<>() {
+        loads++;
+        phase = new Phase.Loads<>(loading);
+        loading.readOn(new WholeLog(partition), new Loading.Listener<>() {
             @Override
             public void loaded(S machine, Loading<S> statistics) {
                 // Fifty empty ones at once are no news.
@@ -106,9 +114,19 @@ final class Instance<S extends ReplicatedState> {
                 loadLater(why);
             }
         });
-        loads++;
-        phase = new Phase.Loads<>(loading);
-        loading.next();
+    }
+
+    /** Committed or not: what is in a leader's log will be committed, and no answer leaves before. */
+    private record WholeLog(LedPartition partition) implements Loading.Source {
+        @Override
+        public long end() {
+            return partition.logEndOffset();
+        }
+
+        @Override
+        public ReadOutcome read(long offset, int bytesMax) throws LogException {
+            return partition.read(offset, bytesMax);
+        }
     }
 
     private void loadLater(String why) {

@@ -1,6 +1,5 @@
 package io.odradek.broker.coordinator.runtime;
 
-import io.odradek.broker.replica.partition.LedPartition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.ReadOutcome;
@@ -9,17 +8,25 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a coordinator's log from its start to its end: chunk after chunk on I/O threads, replayed
  * on the shard in slices so short that others hardly notice. Confined to the shard.
  *
- * <p>The end is the leader's own, committed or not: what is in its log will be committed, and no
- * answer leaves before.
+ * <p>A follower reads on again and again ({@link Standbys}), and a leader finishes that.
  */
 final class Loading<S extends ReplicatedState> {
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int CLOCK_EVERY = 64;
+
+    /** A log, as far as it may be replayed. */
+    interface Source {
+        long end();
+
+        /** At least one batch however large; called right after {@link #end} has said that there is one. */
+        ReadOutcome read(long offset, int bytesMax) throws LogException;
+    }
 
     /** What came of it. */
     interface Listener<S extends ReplicatedState> {
@@ -29,33 +36,48 @@ final class Loading<S extends ReplicatedState> {
         void failed(String why);
     }
 
+    private record Run<S extends ReplicatedState>(Source log, Listener<S> listener) {}
+
     private final Shard shard;
     private final Executor io;
-    private final LedPartition log;
     private final CoordinatorKind<S> kind;
     private final int chunkBytes;
-    private final Listener<S> listener;
     private final S machine;
-    private final long startedNanos;
     private long offset;
+
+    /** Null while it rests at the end. */
+    private @Nullable Run<S> run;
+
+    private long startedNanos;
     private boolean cancelled;
     private long records;
     private long unknown;
     private long bytes;
 
-    Loading(Shard shard, Executor io, LedPartition log, CoordinatorKind<S> kind, int chunkBytes, Listener<S> listener) {
+    /** @param start where the log starts */
+    Loading(Shard shard, Executor io, CoordinatorKind<S> kind, int chunkBytes, long start) {
         this.shard = shard;
         this.io = io;
-        this.log = log;
         this.kind = kind;
         this.chunkBytes = chunkBytes;
-        this.listener = listener;
         this.machine = kind.machines().get();
-        this.startedNanos = shard.nanoTime();
-        this.offset = log.logStartOffset();
+        this.offset = start;
     }
 
-    /** Whether the log holds nothing. */
+    /** To the end of {@code log}, which goes on from what was read before. Its figures count from here. */
+    void readOn(Source log, Listener<S> listener) {
+        boolean rests = run == null;
+        run = new Run<>(log, listener);
+        startedNanos = shard.nanoTime();
+        records = 0;
+        unknown = 0;
+        bytes = 0;
+        if (rests) {
+            next();
+        }
+    }
+
+    /** Whether there was nothing to read. */
     boolean isEmpty() {
         return bytes == 0;
     }
@@ -65,11 +87,14 @@ final class Loading<S extends ReplicatedState> {
     }
 
     /** Reads the next chunk, or ends. */
-    void next() {
-        if (cancelled) {
+    private void next() {
+        if (cancelled || run == null) {
             return;
         }
-        if (offset >= log.logEndOffset()) {
+        Source log = run.log;
+        Listener<S> listener = run.listener;
+        if (offset >= log.end()) {
+            run = null;
             listener.loaded(machine, this);
             return;
         }
@@ -105,8 +130,8 @@ final class Loading<S extends ReplicatedState> {
     }
 
     private void failed(String why) {
-        if (!cancelled) {
-            listener.failed(why);
+        if (!cancelled && run != null) {
+            run.listener.failed(why);
         }
     }
 

@@ -2,6 +2,7 @@ package io.odradek.broker.coordinator.runtime;
 
 import io.odradek.broker.replica.partition.LeadershipListener;
 import io.odradek.broker.replica.partition.LedPartition;
+import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
@@ -25,20 +26,29 @@ final class ShardCoordinators<S extends ReplicatedState> implements LeadershipLi
     private final CoordinatorKind<S> kind;
     private final RuntimeSettings settings;
     private final Map<PartitionKey, Instance<S>> instances = new HashMap<>();
+    private final Standbys<S> standbys;
     private ClusterImage image = ClusterImage.EMPTY;
 
-    ShardCoordinators(Shard shard, Executor io, CoordinatorKind<S> kind, RuntimeSettings settings) {
+    /** @param replicas those of this shard; null for one that is not here */
+    ShardCoordinators(
+            Shard shard,
+            Executor io,
+            CoordinatorKind<S> kind,
+            RuntimeSettings settings,
+            Function<PartitionKey, @Nullable PartitionAccess> replicas) {
         this.shard = shard;
         this.io = io;
         this.kind = kind;
         this.settings = settings;
+        this.standbys = new Standbys<>(
+                shard, kind.topic(), replicas, start -> new Loading<>(shard, io, kind, settings.loadBytes(), start));
     }
 
     @Override
     public void begins(LedPartition partition) {
         Instance<S> fresh = new Instance<>(shard, io, partition, kind, settings, () -> image);
         instances.put(partition.key(), fresh);
-        fresh.load();
+        standbys.takeOver(partition).ifPresentOrElse(fresh::finish, fresh::load);
     }
 
     @Override
@@ -75,6 +85,9 @@ final class ShardCoordinators<S extends ReplicatedState> implements LeadershipLi
 
     void metadata(ClusterImage newer, ImageDelta delta) {
         image = newer;
+        if (kind.standsBy()) {
+            standbys.metadata(newer);
+        }
         for (Instance<S> instance : List.copyOf(instances.values())) {
             instance.metadata(newer, delta);
         }

@@ -3,6 +3,7 @@ package io.odradek.broker.coordinator.share;
 import io.odradek.wire.coordinator.ShareSnapshotValue;
 import io.odradek.wire.coordinator.ShareUpdateValue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One share partition in its coordinator. Changed by replay alone. */
 final class KeptState {
@@ -10,15 +11,23 @@ final class KeptState {
     private final int stateEpoch;
     private final long createdMs;
     private final Spans<Delivery> records = new Spans<>();
+    private final Trail trail;
     private int leaderEpoch;
     private long startOffset;
 
-    KeptState(ShareSnapshotValue snapshot) {
+    /** @param before what the snapshot replaces, if anything */
+    KeptState(ShareSnapshotValue snapshot, @Nullable KeptState before) {
         this.snapshotEpoch = snapshot.snapshotEpoch();
         this.stateEpoch = snapshot.stateEpoch();
         this.createdMs = snapshot.createTimestamp();
         this.leaderEpoch = snapshot.leaderEpoch();
         this.startOffset = snapshot.startOffset();
+        if (before != null && before.stateEpoch == stateEpoch && before.snapshotEpoch + 1 == snapshotEpoch) {
+            trail = before.trail;
+            trail.restated(snapshotEpoch);
+        } else {
+            trail = new Trail(snapshotEpoch);
+        }
         for (ShareSnapshotValue.StateBatch batch : snapshot.stateBatches()) {
             merge(Delivery.span(batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()));
         }
@@ -30,7 +39,10 @@ final class KeptState {
         records.removeBelow(startOffset);
         for (ShareUpdateValue.StateBatch batch : update.stateBatches()) {
             merge(Delivery.span(batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()));
+            trail.add(batch.firstOffset(), batch.lastOffset());
         }
+        // Beyond that, the whole state is the shorter answer.
+        trail.keep(records.spans());
     }
 
     /** Nothing goes back, so a write that is repeated, or overtaken by the next one, does no harm. */
@@ -62,6 +74,26 @@ final class KeptState {
 
     ShareState state() {
         return new ShareState(stateEpoch, leaderEpoch, startOffset, records.all());
+    }
+
+    long mark() {
+        return trail.mark();
+    }
+
+    /** With at least the records that have changed since {@code mark}. */
+    ShareState stateSince(long mark) {
+        return trail.since(mark)
+                .map(steps -> {
+                    Spans<Delivery> changed = new Spans<>();
+                    for (Trail.Step step : steps) {
+                        if (step.first() <= step.last()) {
+                            records.within(step.first(), step.last())
+                                    .forEach(span -> changed.put(span.first(), span.last(), span.value()));
+                        }
+                    }
+                    return new ShareState(stateEpoch, leaderEpoch, startOffset, changed.all());
+                })
+                .orElseGet(this::state);
     }
 
     /** Whether there is anything new in it. */

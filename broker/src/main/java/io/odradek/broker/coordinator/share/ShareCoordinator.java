@@ -26,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  * outweigh the state, all of it is written as snapshots and the log begins there.
  */
 public final class ShareCoordinator implements ReplicatedState {
+    /** In place of a leader epoch: who reads like this fences nobody, and begins nothing. */
+    public static final int ONLOOKER = -1;
+
+    /** Of who knows nothing of a state yet. */
+    public static final long NO_MARK = -1;
+
     /** So many records and batches are loaded in some milliseconds. */
     private static final long LOG_WEIGHT_MIN = 10_000;
 
@@ -44,7 +50,7 @@ public final class ShareCoordinator implements ReplicatedState {
         if (record.key() instanceof ShareSnapshotKey(String group, UUID topic, int partition)) {
             ShareKey key = new ShareKey(group, topic, partition);
             if (record.value() instanceof ShareSnapshotValue snapshot) {
-                states.put(key, new KeptState(snapshot));
+                states.put(key, new KeptState(snapshot, states.get(key)));
                 highestStateEpoch = Math.max(highestStateEpoch, snapshot.stateEpoch());
                 logWeight += snapshot.stateBatches().size();
             } else {
@@ -110,17 +116,28 @@ public final class ShareCoordinator implements ReplicatedState {
         restatedWeight = logWeight;
     }
 
-    /** What a request about one share partition has come to. */
-    public record Outcome(ErrorCode error, ShareState state) {
+    /**
+     * What a request about one share partition has come to.
+     *
+     * @param mark how far the state has come, for a later {@link #read}
+     */
+    public record Outcome(ErrorCode error, ShareState state, long mark) {
         public static Outcome refused(ErrorCode error) {
-            return new Outcome(error, ShareState.NONE);
+            return new Outcome(error, ShareState.NONE, NO_MARK);
         }
     }
 
-    private static final Outcome FINE = new Outcome(ErrorCode.NONE, ShareState.NONE);
+    private static final Outcome FINE = new Outcome(ErrorCode.NONE, ShareState.NONE, NO_MARK);
 
-    /** For a leader that begins to deliver: those before it can write no more. */
-    public Outcome read(ShareKey key, int leaderEpoch, Now now, Effects out) {
+    /**
+     * For a leader that begins to deliver: those before it can write no more.
+     *
+     * @param known the mark of an earlier outcome: records that have not changed since may be left out
+     */
+    public Outcome read(ShareKey key, int leaderEpoch, long known, Now now, Effects out) {
+        if (leaderEpoch == ONLOOKER) {
+            return since(key, known);
+        }
         if (!exists(key)) {
             return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
@@ -129,7 +146,7 @@ public final class ShareCoordinator implements ReplicatedState {
         }
         int stateEpoch = Objects.requireNonNull(states.get(key)).stateEpoch();
         Outcome fenced = write(key, new ShareState(stateEpoch, leaderEpoch, ShareState.UNBEGUN, List.of()), out);
-        return fenced.error() == ErrorCode.NONE ? summary(key) : fenced;
+        return fenced.error() == ErrorCode.NONE ? since(key, known) : fenced;
     }
 
     public Outcome write(ShareKey key, ShareState change, Effects out) {
@@ -178,9 +195,13 @@ public final class ShareCoordinator implements ReplicatedState {
 
     /** Changes nothing. */
     public Outcome summary(ShareKey key) {
+        return since(key, NO_MARK);
+    }
+
+    private Outcome since(ShareKey key, long mark) {
         @Nullable KeptState kept = states.get(key);
         if (kept != null) {
-            return new Outcome(ErrorCode.NONE, kept.state());
+            return new Outcome(ErrorCode.NONE, kept.stateSince(mark), kept.mark());
         }
         return exists(key) ? FINE : Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }

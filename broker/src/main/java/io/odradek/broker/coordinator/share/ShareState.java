@@ -16,6 +16,11 @@ public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, List
     /** Of a share partition that nobody has heard of. */
     public static final ShareState NONE = new ShareState(0, 0, UNBEGUN, List.of());
 
+    /** With only some of its spans. */
+    public ShareState part(int from, int to) {
+        return new ShareState(stateEpoch, leaderEpoch, startOffset, records.subList(from, to));
+    }
+
     /** How many records from the start offset on are finished (KIP-1226); -1 before the group has begun. */
     public int done() {
         long done = records.stream()

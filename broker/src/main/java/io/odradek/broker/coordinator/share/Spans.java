@@ -15,22 +15,27 @@ public final class Spans<V> {
     private final NavigableMap<Long, Span<V>> byFirst = new TreeMap<>();
     private long offsets;
 
+    /** No offset beyond it has had a value: what comes in order needs no search. */
+    private long highest = Long.MIN_VALUE;
+
     /** In place of what these offsets had. */
     public void put(long first, long last, V value) {
+        boolean behindAll = first > highest;
         remove(first, last);
         offsets += last - first + 1;
-        Map.@Nullable Entry<Long, Span<V>> before = byFirst.lowerEntry(first);
+        Map.@Nullable Entry<Long, Span<V>> before = behindAll ? byFirst.lastEntry() : byFirst.lowerEntry(first);
         boolean goesOn = before != null
                 && before.getValue().last() == first - 1
                 && before.getValue().value().equals(value);
         long from = before != null && goesOn ? before.getKey() : first;
-        @Nullable Span<V> after = byFirst.get(last + 1);
+        @Nullable Span<V> after = behindAll ? null : byFirst.get(last + 1);
         long to = last;
         if (after != null && after.value().equals(value)) {
             byFirst.remove(after.first());
             to = after.last();
         }
         byFirst.put(from, new Span<>(from, to, value));
+        highest = Math.max(highest, last);
     }
 
     public void remove(long first, long last) {
@@ -54,6 +59,9 @@ public final class Spans<V> {
 
     /** The span that has {@code offset}, or else the next one; null if there is none. */
     public @Nullable Span<V> from(long offset) {
+        if (offset > highest) {
+            return null;
+        }
         Map.@Nullable Entry<Long, Span<V>> at = byFirst.floorEntry(offset);
         if (at == null || at.getValue().last() < offset) {
             at = byFirst.higherEntry(offset);

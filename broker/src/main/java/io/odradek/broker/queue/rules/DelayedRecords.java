@@ -1,53 +1,128 @@
 package io.odradek.broker.queue.rules;
 
 import io.odradek.broker.coordinator.share.Span;
-import io.odradek.broker.coordinator.share.Spans;
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/** Records that are passed over until their time. Confined to their share partition. */
+/**
+ * Records that are passed over until their time. A new leader adds all of them before it is on time again, so an entry
+ * is four numbers in arrays and no object. Confined to their share partition.
+ */
 final class DelayedRecords {
-    private record Due(long timeMs, long first, long last) {}
+    private static final int ROOM_MIN = 8;
+    private static final long GONE = -1;
 
-    private final PriorityQueue<Due> byTime =
-            new PriorityQueue<>(Comparator.comparingLong(Due::timeMs).thenComparingLong(Due::first));
-    private final Spans<Boolean> offsets = new Spans<>();
+    // The entries from head to end, in the order of their offsets. The one at head is not gone.
+    private long[] firsts = new long[0];
+    private long[] lasts = new long[0];
+    private long[] times = new long[0];
+    private int head;
+    private int end;
 
+    /** A binary heap of the entries that are not gone, the earliest on top. */
+    private int[] byTime = new int[0];
+
+    private int size;
+
+    /** @param first behind all that were added before */
     void add(long first, long last, long timeMs) {
-        byTime.add(new Due(timeMs, first, last));
-        offsets.put(first, last, true);
+        if (end == firsts.length) {
+            repack();
+        }
+        append(first, last, timeMs);
+    }
+
+    private void append(long first, long last, long timeMs) {
+        firsts[end] = first;
+        lasts[end] = last;
+        times[end] = timeMs;
+        int at = size++;
+        while (at > 0 && times[byTime[(at - 1) / 2]] > timeMs) {
+            byTime[at] = byTime[(at - 1) / 2];
+            at = (at - 1) / 2;
+        }
+        byTime[at] = end++;
     }
 
     /** Takes out those whose time has come. */
     void takeDue(long wallMs, Consumer<Span<Boolean>> due) {
-        for (Due next = byTime.peek(); next != null && next.timeMs <= wallMs; next = byTime.peek()) {
-            byTime.remove();
-            offsets.within(next.first, next.last).forEach(due);
-            offsets.remove(next.first, next.last);
+        while (size > 0 && nextMs() <= wallMs) {
+            int entry = removeEarliest();
+            due.accept(new Span<>(firsts[entry], lasts[entry], true));
+            lasts[entry] = GONE;
         }
+        while (head < end && lasts[head] == GONE) {
+            head++;
+        }
+        if (firsts.length > 4 * (size + ROOM_MIN)) {
+            repack();
+        }
+    }
+
+    private int removeEarliest() {
+        int earliest = byTime[0];
+        int sinking = byTime[--size];
+        int at = 0;
+        for (int child = 1; child < size; child = 2 * at + 1) {
+            if (child + 1 < size && times[byTime[child + 1]] < times[byTime[child]]) {
+                child++;
+            }
+            if (times[sinking] <= times[byTime[child]]) {
+                break;
+            }
+            byTime[at] = byTime[child];
+            at = child;
+        }
+        byTime[at] = sinking;
+        return earliest;
     }
 
     void removeBelow(long offset) {
-        if (offsets.firstOr(offset) < offset) {
-            offsets.removeBelow(offset);
-            byTime.removeIf(due -> due.last < offset);
+        if (firstOr(offset) == offset) {
+            return;
+        }
+        while (head < end && lasts[head] < offset) {
+            head++;
+        }
+        if (head < end) {
+            firsts[head] = Math.max(firsts[head], offset);
+        }
+        repack();
+    }
+
+    /** Moves what is left to new arrays, with room for half as many again. */
+    private void repack() {
+        long[] oldFirsts = firsts;
+        long[] oldLasts = lasts;
+        long[] oldTimes = times;
+        int from = head;
+        int to = end;
+        int room = size + size / 2 + ROOM_MIN;
+        firsts = new long[room];
+        lasts = new long[room];
+        times = new long[room];
+        byTime = new int[room];
+        head = 0;
+        end = 0;
+        size = 0;
+        for (int entry = from; entry < to; entry++) {
+            if (oldLasts[entry] != GONE) {
+                append(oldFirsts[entry], oldLasts[entry], oldTimes[entry]);
+            }
         }
     }
 
+    /** The lowest offset that waits, or {@code otherwise} if that is lower. */
     long firstOr(long otherwise) {
-        return offsets.firstOr(otherwise);
+        return head == end ? otherwise : Math.min(otherwise, firsts[head]);
     }
 
     /** {@link Long#MAX_VALUE} if there is none. */
     long nextMs() {
-        @Nullable Due next = byTime.peek();
-        return next == null ? Long.MAX_VALUE : next.timeMs;
+        return size == 0 ? Long.MAX_VALUE : times[byTime[0]];
     }
 
     /** How many times are remembered: neighbours that have the same count once. */
     int size() {
-        return byTime.size();
+        return size;
     }
 }

@@ -36,8 +36,9 @@ public final class DeliveryTime {
         if (value == null || value.remaining() > TEXT_BYTES_MAX) {
             return AT_ONCE;
         }
-        String text =
-                StandardCharsets.UTF_8.decode(value.duplicate()).toString().strip();
+        byte[] bytes = new byte[value.remaining()];
+        value.get(value.position(), bytes);
+        String text = new String(bytes, StandardCharsets.UTF_8).strip();
         try {
             return text.indexOf(':') < 0
                     ? Long.parseLong(text)

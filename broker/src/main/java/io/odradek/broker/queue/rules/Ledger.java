@@ -6,12 +6,13 @@ import io.odradek.broker.coordinator.share.Delivery.State;
 import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.broker.coordinator.share.Span;
 import io.odradek.broker.coordinator.share.Spans;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one share partition, on its leader. Pure; confined to it.
+ * The records of one share partition, on its leader or on a follower that stands by. Pure; confined to it.
  *
  * <pre>
  *  surveyed ─► delayed ─► available ─► held ─► done
@@ -29,8 +30,11 @@ public final class Ledger {
 
     private record Lock(String member, long endsMs, int count) {}
 
-    /** What the coordinator knew of offsets that are not surveyed yet. */
-    private final Spans<Delivery> ahead = new Spans<>();
+    /** What the coordinator knew of offsets that are not surveyed yet, in their order. */
+    private final ArrayDeque<Span<Delivery>> ahead;
+
+    /** What it has said later, while this stood by, of offsets that were not available here yet. */
+    private final Spans<Delivery> heard = new Spans<>();
 
     private final DelayedRecords delayed = new DelayedRecords();
 
@@ -52,8 +56,66 @@ public final class Ledger {
     public Ledger(ShareState kept, long start) {
         writtenStart = kept.startOffset();
         surveyed = writtenStart == ShareState.UNBEGUN ? start : writtenStart;
-        kept.records().forEach(span -> ahead.put(span.first(), span.last(), span.value()));
+        ahead = new ArrayDeque<>(kept.records());
         skipDone();
+    }
+
+    // ------------------------------------------------------------------ on a follower
+
+    /** One that learns the state by {@link #follow} alone. */
+    public static Ledger standingBy(long start) {
+        return new Ledger(new ShareState(0, 0, start, List.of()), start);
+    }
+
+    /**
+     * Takes in what another leader has had written.
+     *
+     * @param changes the present state of at least the records that have changed
+     * @return false if that is not what comes after the state that this one knows
+     */
+    public boolean follow(ShareState changes, long wallMs) {
+        if (changes.startOffset() < writtenStart) {
+            return false;
+        }
+        takeDue(wallMs);
+        writtenStart = changes.startOffset();
+        logStarts(writtenStart);
+        letters.removeBelow(writtenStart);
+        heard.removeBelow(writtenStart);
+        unwritten.removeBelow(writtenStart);
+        for (Span<Delivery> span : changes.records()) {
+            heard.put(span.first(), span.last(), span.value());
+            available.within(span.first(), span.last()).forEach(here -> offer(here.first(), here.last()));
+            if (span.value().state() != State.AVAILABLE) {
+                unwritten.remove(span.first(), span.last());
+                letters.remove(span.first(), span.last());
+            }
+            if (span.value().state() == State.ARCHIVING) {
+                letters.put(span.first(), span.last(), span.value().count());
+            }
+        }
+        return true;
+    }
+
+    /** Whether it has seen all the records in its log whose dead letters are owed. */
+    public boolean canLead() {
+        return letters.from(surveyed) == null;
+    }
+
+    /** The records are in the log and due: they are available, unless something else was heard of them. */
+    private void offer(long first, long last) {
+        available.put(first, last, 0);
+        if (heard.isEmpty()) {
+            return;
+        }
+        for (Span<Delivery> known : heard.within(first, last)) {
+            if (known.value().state() == State.AVAILABLE) {
+                available.put(known.first(), known.last(), known.value().count());
+            } else {
+                available.remove(known.first(), known.last());
+            }
+        }
+        heard.remove(first, last);
     }
 
     // ------------------------------------------------------------------ the log
@@ -74,14 +136,14 @@ public final class Ledger {
         for (Span<Long> records : survey.records()) {
             passOver(records.first());
             while (surveyed <= records.last()) {
-                @Nullable Span<Delivery> known = ahead.from(surveyed);
+                @Nullable Span<Delivery> known = nextKnown();
                 if (known != null && known.first() <= surveyed) {
                     resume(Math.min(known.last(), records.last()), known.value());
                     continue;
                 }
                 long last = known == null ? records.last() : Math.min(known.first() - 1, records.last());
                 if (records.value() <= wallMs) {
-                    available.put(surveyed, last, 0);
+                    offer(surveyed, last);
                 } else if (delayed.size() < delayedMax) {
                     delayed.add(surveyed, last, records.value());
                 } else {
@@ -108,26 +170,38 @@ public final class Ledger {
     private void passOver(long offset) {
         if (surveyed < offset) {
             // A letter is owed even for a record that is gone.
-            List<Span<Delivery>> known = ahead.within(surveyed, offset - 1);
             unwritten.put(surveyed, offset - 1, Delivery.DONE);
-            for (Span<Delivery> span : known) {
-                if (span.value().state() != State.AVAILABLE) {
-                    unwritten.remove(span.first(), span.last());
+            letters.within(surveyed, offset - 1).forEach(owed -> unwritten.remove(owed.first(), owed.last()));
+            for (Span<Delivery> known = nextKnown();
+                    known != null && surveyed < offset && known.first() < offset;
+                    known = nextKnown()) {
+                long first = Math.max(surveyed, known.first());
+                long last = Math.min(offset - 1, known.last());
+                if (known.value().state() != State.AVAILABLE) {
+                    unwritten.remove(first, last);
                 }
-                if (span.value().state() == State.ARCHIVING) {
-                    letters.put(span.first(), span.last(), span.value().count());
+                if (known.value().state() == State.ARCHIVING) {
+                    letters.put(first, last, known.value().count());
                 }
+                surveyed = last + 1;
             }
             surveyed = offset;
         }
     }
 
     private void skipDone() {
-        @Nullable Span<Delivery> next = ahead.from(surveyed);
+        @Nullable Span<Delivery> next = nextKnown();
         if (next != null && next.first() <= surveyed && next.value().equals(Delivery.DONE)) {
             surveyed = next.last() + 1;
         }
-        ahead.removeBelow(surveyed);
+    }
+
+    /** What the coordinator knew of the offset that is to be surveyed, or else of the next; null if nothing. */
+    private @Nullable Span<Delivery> nextKnown() {
+        while (!ahead.isEmpty() && ahead.element().last() < surveyed) {
+            ahead.remove();
+        }
+        return ahead.peek();
     }
 
     /** The log starts at {@code offset}. What members hold, they may still acknowledge. */
@@ -281,10 +355,7 @@ public final class Ledger {
 
     /** Ends the locks that are over, and makes available what has come due. Returns how many records lost their lock. */
     public long advance(Now now, ShareRules rules) {
-        delayed.takeDue(now.wallMs(), due -> available.put(due.first(), due.last(), 0));
-        if (blockedUntilMs <= now.wallMs()) {
-            blockedUntilMs = Long.MAX_VALUE;
-        }
+        takeDue(now.wallMs());
         long expired = 0;
         if (lockEndsMs <= now.monotonicMs()) {
             lockEndsMs = Long.MAX_VALUE;
@@ -298,6 +369,13 @@ public final class Ledger {
             }
         }
         return expired;
+    }
+
+    private void takeDue(long wallMs) {
+        delayed.takeDue(wallMs, due -> offer(due.first(), due.last()));
+        if (blockedUntilMs <= wallMs) {
+            blockedUntilMs = Long.MAX_VALUE;
+        }
     }
 
     /** There may be room for more delayed records. */
@@ -332,6 +410,7 @@ public final class Ledger {
     public ShareState takeChanges(int stateEpoch, int leaderEpoch) {
         writtenStart = start();
         unwritten.removeBelow(writtenStart);
+        heard.removeBelow(writtenStart);
         ShareState changes = new ShareState(stateEpoch, leaderEpoch, writtenStart, unwritten.all());
         unwritten.clear();
         return changes;

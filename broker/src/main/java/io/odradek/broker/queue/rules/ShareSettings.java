@@ -12,6 +12,7 @@ import java.util.Map;
  *
  * @param sessionsMax {@code group.share.max.share.sessions}
  * @param delayedMax {@code group.share.max.delayed.records}
+ * @param standbyMin {@code group.share.standby.min.records}
  * @param writeTimeoutMs {@code share.coordinator.write.timeout.ms}
  * @param deadLetterPrefix {@code errors.deadletterqueue.topic.name.prefix}
  * @param createsDeadLetterTopics {@code errors.deadletterqueue.auto.create.topics.enable}
@@ -22,6 +23,7 @@ public record ShareSettings(
         GroupNumber deliveries,
         int sessionsMax,
         int delayedMax,
+        int standbyMin,
         int writeTimeoutMs,
         String deadLetterPrefix,
         boolean createsDeadLetterTopics) {

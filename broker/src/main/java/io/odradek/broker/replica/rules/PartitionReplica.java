@@ -23,6 +23,7 @@ public final class PartitionReplica {
     private int partitionEpoch = -1;
     private int leader = PartitionImage.NO_LEADER;
     private long highWatermark;
+    private boolean inSync;
     private @Nullable LeaderReplica leading;
 
     /**
@@ -52,6 +53,7 @@ public final class PartitionReplica {
         if (image.leaderEpoch() < leaderEpoch) {
             return Change.NONE;
         }
+        inSync = image.isr().contains(rules.brokerId());
         if (image.leaderEpoch() == leaderEpoch) {
             if (leading != null) {
                 leading.image(image, minIsr, now);
@@ -87,6 +89,11 @@ public final class PartitionReplica {
     /** Whether another broker leads, so that this one fetches from it. */
     public boolean isFollower() {
         return leading == null && leader != PartitionImage.NO_LEADER;
+    }
+
+    /** Whether it follows, and the metadata have it in the in-sync set. */
+    public boolean followsInSync() {
+        return isFollower() && inSync;
     }
 
     /** -1 when nobody leads. */

@@ -48,8 +48,10 @@ final class CoordinatorRuntimeTest {
                             machines.add(new Counters());
                             return machines.getLast();
                         },
-                        CoordinatorRecord::readGroup),
-                new RuntimeSettings(loadBytes, REPLY_TIMEOUT_MS, compression));
+                        CoordinatorRecord::readGroup,
+                        false),
+                new RuntimeSettings(loadBytes, REPLY_TIMEOUT_MS, compression),
+                _ -> null);
     }
 
     private void settle() {

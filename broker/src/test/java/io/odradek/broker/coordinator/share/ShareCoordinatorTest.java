@@ -1,5 +1,7 @@
 package io.odradek.broker.coordinator.share;
 
+import static io.odradek.broker.coordinator.share.ShareCoordinator.NO_MARK;
+import static io.odradek.broker.coordinator.share.ShareCoordinator.ONLOOKER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,15 +37,16 @@ final class ShareCoordinatorTest {
         }
     };
     private final ShareCoordinator coordinator = load(IMAGE);
-    private final int stateEpoch = coordinator.read(KEY, 1, NOW, out).state().stateEpoch();
+    private final int stateEpoch =
+            coordinator.read(KEY, 1, NO_MARK, NOW, out).state().stateEpoch();
 
     @Test
     void aLeaderThatReadsFencesThoseBeforeItAlsoAfterAFailover() {
-        assertEquals(ErrorCode.NONE, coordinator.read(KEY, 2, NOW, out).error());
+        assertEquals(ErrorCode.NONE, coordinator.read(KEY, 2, NO_MARK, NOW, out).error());
         assertEquals(ErrorCode.FENCED_LEADER_EPOCH, write(5, List.of()));
         assertEquals(
                 ErrorCode.FENCED_LEADER_EPOCH,
-                load(IMAGE).read(KEY, 1, NOW, out).error());
+                load(IMAGE).read(KEY, 1, NO_MARK, NOW, out).error());
     }
 
     @Test
@@ -76,6 +79,45 @@ final class ShareCoordinatorTest {
         coordinator.restate(NOW, out);
         assertFalse(coordinator.wantsToRestate());
         assertEquals(coordinator.summary(KEY), load(IMAGE).summary(KEY));
+    }
+
+    @Test
+    void whoKnowsAMarkIsToldWhatHasChangedSinceByAnyCoordinator() {
+        write(0, List.of(released(1, 1, 1), released(3, 3, 1), released(5, 5, 1)));
+        long mark = look(coordinator, NO_MARK).mark();
+        write(0, List.of(released(3, 3, 2)));
+        write(0, List.of(new Span<>(3, 4, Delivery.DONE)));
+        var changed = List.of(new Span<>(3, 4, Delivery.DONE));
+        assertEquals(changed, look(coordinator, mark).state().records());
+        assertEquals(changed, look(load(IMAGE), mark).state().records());
+
+        log.clear();
+        coordinator.restate(NOW, out);
+        assertEquals(changed, look(coordinator, mark).state().records());
+        assertEquals(coordinator.summary(KEY), look(load(IMAGE), mark), "its log does not go back so far");
+    }
+
+    @Test
+    void aMarkThatIsTooOldBringsTheWholeState() {
+        write(0, List.of(released(1, 1, 1), released(3, 3, 1)));
+        long mark = look(coordinator, NO_MARK).mark();
+        write(0, List.of(released(1, 1, 2)));
+        for (int count = 2; count < 5; count++) {
+            write(0, List.of(released(3, 3, count)));
+        }
+        assertEquals(coordinator.summary(KEY), look(coordinator, mark));
+    }
+
+    @Test
+    void anOnlookerBeginsNothing() {
+        coordinator.delete(KEY, out);
+        int records = log.size();
+        assertEquals(ShareState.NONE, look(coordinator, NO_MARK).state());
+        assertEquals(records, log.size());
+    }
+
+    private ShareCoordinator.Outcome look(ShareCoordinator at, long known) {
+        return at.read(KEY, ONLOOKER, known, NOW, out);
     }
 
     @Test

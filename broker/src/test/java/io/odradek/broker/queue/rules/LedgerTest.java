@@ -96,6 +96,51 @@ final class LedgerTest {
         assertEquals(2, ledger.surveyed());
     }
 
+    @Test
+    void aStandbyDeliversWhatItsLeaderHasLeft() {
+        ledger = Ledger.standingBy(0);
+        // Offsets 0 to 3 are due; 4 and 5 are not by this clock, though the leader's is ahead; 6 and 7 are not here
+        // yet.
+        ledger.learn(new Survey(List.of(new Span<>(0, 3, 50L), new Span<>(4, 5, 200L)), 6, false), 100, 9);
+        Delivery twice = new Delivery(Delivery.State.AVAILABLE, 1);
+        Delivery owed = new Delivery(Delivery.State.ARCHIVING, 3);
+        assertTrue(ledger.follow(
+                state(1, new Span<>(2, 2, twice), new Span<>(3, 4, Delivery.DONE), new Span<>(6, 6, owed)), 100));
+        assertFalse(ledger.canLead());
+        ledger.learn(new Survey(List.of(new Span<>(6, 7, 0L)), 8, false), 100, 9);
+        assertTrue(ledger.canLead());
+
+        assertEquals(List.of(span(1, 1, 1), span(2, 2, 2), span(7, 7, 1)), take("a"));
+        ledger.advance(new Now(0, 200), RULES);
+        assertEquals(List.of(span(5, 5, 1)), take("a"));
+        assertEquals(List.of(span(6, 6, 3)), ledger.owedLetters(10));
+        assertFalse(ledger.hasChanges());
+    }
+
+    @Test
+    void aStandbyOwesALetterForARecordThatItsLogHasLostUntilThatIsWritten() {
+        ledger = Ledger.standingBy(0);
+        assertTrue(ledger.follow(state(0, new Span<>(1, 1, new Delivery(Delivery.State.ARCHIVING, 3))), 0));
+        ledger.learn(new Survey(List.of(new Span<>(0, 0, 0L), new Span<>(3, 3, 0L)), 4, false), 0, 0);
+        assertEquals(List.of(span(1, 1, 3)), ledger.owedLetters(10));
+        assertEquals(
+                List.of(new Span<>(2, 2, Delivery.DONE)),
+                ledger.takeChanges(1, 1).records());
+        assertTrue(ledger.follow(state(0, new Span<>(1, 1, Delivery.DONE)), 0));
+        assertFalse(ledger.owesLetters());
+    }
+
+    @Test
+    void aStandbyDoesNotFollowBackwards() {
+        assertFalse(Ledger.standingBy(5).follow(state(4), 0));
+    }
+
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    private static ShareState state(long start, Span<Delivery>... records) {
+        return new ShareState(1, 1, start, List.of(records));
+    }
+
     private static Ledger tenRecords(ShareState kept) {
         Ledger ledger = new Ledger(kept, 0);
         ledger.learn(new Survey(List.of(new Span<>(0, 9, DeliveryTime.AT_ONCE)), 10, false), 0, 0);

@@ -63,7 +63,8 @@ public final class NothingUnboundedGrew implements ClusterChecker {
             Map.entry("AppendRequest.entries", c -> 2 * c.metadataOffset() + 512),
             Map.entry("RecentChanges.changes", c -> c.metadataOffset() + 1));
 
-    private static final Set<String> SPANS = Set.of("Spans.byFirst", "ShareState.records", "Survey.records");
+    private static final Set<String> SPANS =
+            Set.of("Spans.byFirst", "Ledger.ahead", "Trail.steps", "ShareState.records", "Survey.records");
 
     private final Map<Address, Long> queueStarts = new HashMap<>();
     private long backlog;
