@@ -271,6 +271,10 @@ final class QueuesIT {
                                     == 4);
             Random random = new Random(1);
             for (int i = 0; i < records; i++) {
+                if (i % 100 == 0) {
+                    // At most 10,000 a second: in a backlog of the producer's, a record would be late before it is written.
+                    Thread.sleep(10);
+                }
                 String dueMs = Long.toString(System.currentTimeMillis() + random.nextLong(1_000, seconds * 1_000L));
                 var record = new ProducerRecord<String, String>(reminders.topic(), dueMs);
                 record.headers().add("delivery.time", dueMs.getBytes(StandardCharsets.UTF_8));
