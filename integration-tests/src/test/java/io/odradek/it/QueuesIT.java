@@ -272,7 +272,8 @@ final class QueuesIT {
             Random random = new Random(1);
             for (int i = 0; i < records; i++) {
                 if (i % 100 == 0) {
-                    // At most 10,000 a second: in a backlog of the producer's, a record would be late before it is written.
+                    // At most 10,000 a second: in a backlog of the producer's, a record would be late before it is
+                    // written.
                     Thread.sleep(10);
                 }
                 String dueMs = Long.toString(System.currentTimeMillis() + random.nextLong(1_000, seconds * 1_000L));
