@@ -114,6 +114,39 @@ final class EntryFile {
         return page(entry).getInt((entry - pageFirst) * entryBytes + at);
     }
 
+    /** Something about an entry, by its number. */
+    interface Property {
+        boolean of(int entry) throws IOException;
+    }
+
+    /**
+     * How many entries have a property that none has behind one without it. The search begins at the page in memory, for
+     * readers go on where they stopped.
+     */
+    int leading(Property property) throws IOException {
+        int low = 0;
+        int high = count();
+        if (page != null) {
+            int last = pageFirst + page.limit() / entryBytes - 1;
+            for (int near : new int[] {pageFirst, last, last + PAGE_ENTRIES}) {
+                if (near < high && property.of(near)) {
+                    low = near + 1;
+                } else {
+                    high = Math.min(high, near);
+                }
+            }
+        }
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (property.of(middle)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
     private ByteBuffer page(int entry) throws IOException {
         Invariants.check(entry >= 0 && entry < written, "no such index entry", entry, written);
         ByteBuffer cached = page;

@@ -59,22 +59,8 @@ final class OffsetIndex {
 
     /** Where to start looking for {@code offset}: the position of a batch at or before it. */
     int positionFor(long offset) throws IOException {
-        int entry = lastAtMost(offset);
+        int entry = entries.leading(one -> offset(one) <= offset) - 1;
         return entry < 0 ? 0 : position(entry);
-    }
-
-    private int lastAtMost(long offset) throws IOException {
-        int low = -1;
-        int high = count() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (offset(middle) <= offset) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low;
     }
 
     /** The position of the last indexed batch that starts at or before {@code position}, or 0. */
@@ -85,17 +71,7 @@ final class OffsetIndex {
 
     /** How many entries point below {@code position}. */
     int entriesBelow(long position) throws IOException {
-        int low = 0;
-        int high = count();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (position(middle) < position) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return entries.leading(entry -> position(entry) < position);
     }
 
     /** Whether offsets and positions grow and stay inside a log of this size. Reads everything. */

@@ -83,17 +83,8 @@ final class TimeIndex {
 
     /** An offset at or before the first batch that reaches {@code timestamp}. */
     long offsetFor(long timestamp) throws IOException {
-        int low = -1;
-        int high = count() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (timestamp(middle) < timestamp) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low < 0 ? baseOffset : offset(low);
+        int earlier = entries.leading(entry -> timestamp(entry) < timestamp);
+        return earlier == 0 ? baseOffset : offset(earlier - 1);
     }
 
     /** How many entries speak of offsets below {@code offset}. */

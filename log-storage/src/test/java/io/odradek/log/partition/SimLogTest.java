@@ -35,6 +35,35 @@ final class SimLogTest extends LogConformance {
     }
 
     @Test
+    void aReaderWhoGoesOnDoesNotSearchTheWholeIndexAgain() throws IOException {
+        int batches = 3_000; // Each has an entry: a dozen pages.
+        PartitionLog log = PartitionLog.open(disk, directory(), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+        String value = "v".repeat(LogConfig.DEFAULT.indexIntervalBytes());
+        for (int i = 0; i < batches; i++) {
+            var _ = log.appendAsLeader(Batches.of(i, value), 1, i);
+        }
+        var random = new SplittableRandom(1);
+        for (int i = 0; i < batches; i++) {
+            readOneBatch(log, random.nextInt(batches));
+        }
+        long before = disk.operations(SimDisk.Operation.READ);
+        for (int i = 0; i < batches; i++) {
+            readOneBatch(log, i);
+        }
+        long reads = disk.operations(SimDisk.Operation.READ) - before;
+        // Four are of headers in the segment.
+        assertTrue(reads < 4.5 * batches, reads + " reads");
+    }
+
+    private static void readOneBatch(PartitionLog log, long offset) throws IOException {
+        int bytes = 3 * LogConfig.DEFAULT.indexIntervalBytes() / 2;
+        try (var slice = (LogSlice) log.read(offset, bytes, log.logEndOffset(), true)) {
+            assertEquals(offset + 1, slice.nextOffset());
+            assertTrue(slice.sizeInBytes() < bytes);
+        }
+    }
+
+    @Test
     void aFlushWithoutRoomForTheEpochsIsMadeUpForOnceThereIsRoom() throws IOException {
         PartitionLog log = fill(open(), 60, 3);
         long end = log.logEndOffset();
