@@ -100,7 +100,7 @@ public final class ScramMechanism implements SaslMechanism {
             @Nullable Known known = byToken ? token(user) : user(user);
             ScramCredential credential = known != null ? known.credential : ofNobody(user);
             String nonce = first.group(5) + base64(bytes(NONCE_BYTES));
-            String answer = "r=%s,s=%s,i=%d".formatted(nonce, base64(credential.salt()), credential.iterations());
+            String answer = "r=" + nonce + ",s=" + base64(credential.salt()) + ",i=" + credential.iterations();
             challenged = new Challenged(user, known, credential, first.group(1), nonce, first.group(3) + "," + answer);
             return new Turn.Challenge(ByteString.copyFromUtf8(answer));
         }

@@ -1,5 +1,6 @@
 package io.odradek.broker.tls;
 
+import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
@@ -80,6 +81,8 @@ public final class Tls {
 
     private SslContextBuilder common(SslContextBuilder builder) throws TlsException {
         return builder.sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+                // No other thread would do the handshake's work.
+                .option(OpenSslContextOption.USE_TASKS, false)
                 .protocols(settings.safeProtocols());
     }
 }
