@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that recovery refuses is copied anew from the leader, once nothing counts on it. */
+/** A log that recovery refuses is copied anew from the leader, once nothing counts on it; a scrub finds later damage. */
 final class DamagedLogTest {
     private static final int BATCHES = 20;
 
@@ -63,14 +63,17 @@ final class DamagedLogTest {
                 .orElse(-1L);
     }
 
-    private static void flipInTheMiddle(Path log) throws Exception {
+    private static void flip(Path log, long position) throws Exception {
         try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer one = ByteBuffer.allocate(1);
-            long middle = file.size() / 2;
-            file.read(one, middle);
+            file.read(one, position);
             one.put(0, (byte) (one.get(0) ^ 4));
-            file.write(one.flip(), middle);
+            file.write(one.flip(), position);
         }
+    }
+
+    private Path followersLog() {
+        return directory.resolve("broker-2").resolve("spool-0").resolve("00000000000000000000.log");
     }
 
     private long setAside() throws Exception {
@@ -92,9 +95,40 @@ final class DamagedLogTest {
         }
         Eventually.holds(() -> end(cluster, 2, topic) == BATCHES, () -> "not replicated");
         cluster.kill(2);
-        flipInTheMiddle(directory.resolve("broker-2").resolve("spool-0").resolve("00000000000000000000.log"));
+        flip(followersLog(), Files.size(followersLog()) / 2);
         cluster.start(2);
         Eventually.holds(() -> end(cluster, 2, topic) == BATCHES, () -> "the copy was not made");
         assertEquals(1, setAside());
+    }
+
+    @Test
+    void aScrubBeginsAgainThoughTheLogGrowsFasterThanItReads() throws Exception {
+        TestCluster cluster = new TestCluster(
+                directory,
+                2,
+                Durability.PAGE_CACHE,
+                Map.of("log.scrub.interval.ms", "200", "log.scrub.bytes.per.second", "30000"));
+        started = cluster;
+        UUID topic = cluster.createTopic("spool", 1, List.of(1, 2), Map.of());
+        Eventually.holds(() -> end(cluster, 1, topic) == 0 && end(cluster, 2, topic) == 0, () -> "not open");
+        int inFirstRecord = 100;
+        try (WireClient client = new WireClient(cluster.broker(1).port())) {
+            for (int i = 0; i < 6 * BATCHES; i++) { // Until a pass is beyond the first record.
+                produceAtAPace(client, topic);
+            }
+            flip(followersLog(), inFirstRecord);
+            Eventually.holds(
+                    () -> {
+                        produceAtAPace(client, topic);
+                        return Files.readAllBytes(followersLog())[inFirstRecord] == 0;
+                    },
+                    () -> "not repaired");
+        }
+    }
+
+    /** Up to 34 kB a second, twice what each of two shards scrubs here. */
+    private static void produceAtAPace(WireClient client, UUID topic) throws Exception {
+        Thread.sleep(5);
+        produce(client, topic);
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica;
 
+import java.util.HashMap;
 import io.odradek.broker.api.DataApis;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.LogDirs;
@@ -47,10 +48,11 @@ final class TestBroker {
     private final KafkaPort port;
     private final int bound;
 
-    TestBroker(int id, Path directory, Durability durability, ControlTransport control) throws Exception {
+    TestBroker(int id, Path directory, Durability durability, Map<String, String> settings, ControlTransport control) throws Exception {
         Files.createDirectories(directory);
-        BrokerConfig config =
-                BrokerConfig.of(Map.of("log.flush.policy", durability == Durability.SYNC ? "sync" : "page-cache"));
+        var given = new HashMap<>(settings);
+        given.put("log.flush.policy", durability == Durability.SYNC ? "sync" : "page-cache");
+        BrokerConfig config = BrokerConfig.of(given);
         List<Shard> shards = new ArrayList<>();
         for (int i = 0; i < SHARDS; i++) {
             shards.add(loops.shard(i));

@@ -49,12 +49,18 @@ import java.util.function.Predicate;
 final class TestCluster implements AutoCloseable {
     private final Path directory;
     private final Durability durability;
+    private final Map<String, String> settings;
     private final Map<Integer, TestBroker> brokers = new HashMap<>();
     private ClusterImage image = ClusterImage.EMPTY;
     private long offset;
     private long nextBrokerEpoch = 1;
 
     TestCluster(Path directory, int size, Durability durability) throws Exception {
+        this(directory, size, durability, Map.of());
+    }
+
+    TestCluster(Path directory, int size, Durability durability, Map<String, String> settings) throws Exception {
+        this.settings = settings;
         this.directory = directory;
         this.durability = durability;
         for (int id = 1; id <= size; id++) {
@@ -77,7 +83,7 @@ final class TestCluster implements AutoCloseable {
 
     /** The same, where its policy is not that of the others. */
     TestBroker start(int id, Durability own) throws Exception {
-        TestBroker broker = new TestBroker(id, directory.resolve("broker-" + id), own, new Control());
+        TestBroker broker = new TestBroker(id, directory.resolve("broker-" + id), own, settings, new Control());
         brokers.put(id, broker);
         synchronized (this) {
             apply(MetadataRecord.newBuilder()

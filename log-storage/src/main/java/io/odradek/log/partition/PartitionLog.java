@@ -46,6 +46,7 @@ public final class PartitionLog {
     private final LogRoll roll;
     private final LogTrim trim;
     private final LogFlushes flushes;
+    private final long endOffsetAtOpening;
 
     private PartitionLog(LogParts parts, long nowMs) {
         this.parts = parts;
@@ -55,6 +56,7 @@ public final class PartitionLog {
         this.roll = new LogRoll(parts, nowMs);
         this.trim = new LogTrim(parts, roll);
         this.flushes = new LogFlushes(parts);
+        this.endOffsetAtOpening = segments.end();
     }
 
     /**
@@ -119,6 +121,11 @@ public final class PartitionLog {
     /** The offset the next record will get. */
     public long logEndOffset() {
         return segments.end();
+    }
+
+    /** What {@link #logEndOffset} was before this process wrote anything. */
+    public long endOffsetAtOpening() {
+        return endOffsetAtOpening;
     }
 
     /** Everything below it survives a power cut. */

@@ -1,5 +1,8 @@
 package io.odradek.broker.replica.repair;
 
+import java.util.function.ToLongFunction;
+import java.util.Objects;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -17,6 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads a shard's committed records over and over, at a bounded rate, and has repaired what a disk
  * changed, so that it is found while another replica still has it right. Confined to its shard.
+ *
+ * <p>A pass reads what was there when it began, and so it ends however fast a partition grows. The first, soon after the
+ * start, reads what earlier processes wrote: the rest was checked a moment ago, on its way in.
  */
 public final class Scrubber {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
@@ -28,11 +34,14 @@ public final class Scrubber {
     private final Supplier<Collection<PartitionKey>> all;
     private final Function<PartitionKey, @Nullable PartitionAccess> find;
     private final Repairs repairs;
-    private final ArrayDeque<PartitionKey> left = new ArrayDeque<>();
-    private @Nullable PartitionKey at;
+    private final ArrayDeque<Stretch> left = new ArrayDeque<>();
+    private @Nullable Stretch at;
     private long next;
     private long passBegan;
     private boolean closed;
+
+    /** What a pass reads of one partition. */
+    private record Stretch(PartitionKey key, long endOffset) {}
 
     /**
      * @param all the partitions there are
@@ -53,7 +62,7 @@ public final class Scrubber {
 
     public void start() {
         if (settings.isOn()) {
-            later(Math.min(FIRST_AFTER_NANOS, settings.intervalNanos()), this::beginPass);
+            later(Math.min(FIRST_AFTER_NANOS, settings.intervalNanos()), () -> beginPass(PartitionLog::endOffsetAtOpening));
         }
     }
 
@@ -72,9 +81,14 @@ public final class Scrubber {
                         Math.max(1, nanos));
     }
 
-    private void beginPass() {
+    private void beginPass(ToLongFunction<PartitionLog> endOffset) {
         passBegan = shard.now();
-        left.addAll(all.get());
+        for (PartitionKey key : all.get()) {
+            @Nullable PartitionAccess partition = find.apply(key);
+            if (partition != null) {
+                left.add(new Stretch(key, endOffset.applyAsLong(partition.log())));
+            }
+        }
         nextPartition();
     }
 
@@ -83,7 +97,7 @@ public final class Scrubber {
         at = left.poll();
         if (at == null) {
             long rest = settings.intervalNanos() - (shard.now() - passBegan);
-            later(rest, this::beginPass);
+            later(rest, () -> beginPass(PartitionLog::logEndOffset));
             return;
         }
         next = -1;
@@ -92,7 +106,7 @@ public final class Scrubber {
 
     /** Most partitions are idle: they do not keep the files open that were only looked at. */
     private void closeFiles() {
-        @Nullable PartitionAccess partition = at == null ? null : find.apply(at);
+        @Nullable PartitionAccess partition = at == null ? null : find.apply(at.key);
         if (partition != null) {
             try {
                 partition.log().releaseHandles();
@@ -104,15 +118,15 @@ public final class Scrubber {
 
     /** Reads the next piece of the partition, or goes on to another. */
     private void step() {
-        @Nullable PartitionKey key = at;
-        @Nullable PartitionAccess partition = key == null ? null : find.apply(key);
+        Stretch stretch = Objects.requireNonNull(at, "a pass is under way");
+        @Nullable PartitionAccess partition = find.apply(stretch.key);
         if (partition == null) {
             later(1, this::nextPartition);
             return;
         }
         long from = from(partition);
         long committed = partition.replica().highWatermark();
-        if (from >= committed) {
+        if (from >= Math.min(committed, stretch.endOffset)) {
             later(1, this::nextPartition);
             return;
         }
