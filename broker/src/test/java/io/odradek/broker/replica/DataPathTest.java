@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
@@ -366,6 +367,26 @@ class DataPathTest {
                 assertEquals(2, records(fetched(client, fetch(id, i, 0).build())));
             }
         }
+    }
+
+    @Test
+    void aStartWithManyPartitionsNeedsFewOpenFiles() throws Exception {
+        start(1, Durability.PAGE_CACHE);
+        int partitions = 150;
+        UUID id = topic("spool", partitions, Map.of());
+        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+            for (int i = 0; i < partitions; i++) {
+                assertEquals(0, send(client, id, i, 1, batch("a")).errorCode());
+            }
+        }
+        cluster().kill(1);
+        long before = openFiles();
+        // Not registered, so that it does no more than recover its logs.
+        var again =
+                new TestBroker(1, directory.resolve("broker-1"), Durability.PAGE_CACHE, Map.of(), new FakeTransport());
+        long more = openFiles() - before;
+        again.stop();
+        assertTrue(more < 10, () -> more + " files are open");
     }
 
     private long openFiles() {

@@ -1,6 +1,5 @@
 package io.odradek.broker.replica;
 
-import java.util.HashMap;
 import io.odradek.broker.api.DataApis;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.LogDirs;
@@ -22,6 +21,7 @@ import io.odradek.log.shard.Shard;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +48,8 @@ final class TestBroker {
     private final KafkaPort port;
     private final int bound;
 
-    TestBroker(int id, Path directory, Durability durability, Map<String, String> settings, ControlTransport control) throws Exception {
+    TestBroker(int id, Path directory, Durability durability, Map<String, String> settings, ControlTransport control)
+            throws Exception {
         Files.createDirectories(directory);
         var given = new HashMap<>(settings);
         given.put("log.flush.policy", durability == Durability.SYNC ? "sync" : "page-cache");

@@ -21,6 +21,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Opens a log's files and brings them to a state that can be trusted. After a clean shutdown that
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
 final class LogRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
+    private static final long WORTH_A_LINE_BYTES = 1 << 20;
 
     private final LogParts parts;
     private final JournalReplay replay;
@@ -409,7 +411,9 @@ final class LogRecovery {
             }
             replay.end();
             disk.syncDirectory(directory);
-            LOG.info("{}: recovered to offset {}, {} bytes read", directory, end, bytes);
+            // After a crash there are as many of these as partitions.
+            LOG.atLevel(cut || bytes >= WORTH_A_LINE_BYTES ? Level.INFO : Level.DEBUG)
+                    .log("{}: recovered to offset {}, {} bytes read", directory, end, bytes);
         }
     }
 

@@ -1,18 +1,18 @@
 package io.odradek.broker.replica.repair;
 
-import java.util.function.ToLongFunction;
-import java.util.Objects;
-import io.odradek.log.partition.PartitionLog;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
+import io.odradek.log.partition.PartitionLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +62,9 @@ public final class Scrubber {
 
     public void start() {
         if (settings.isOn()) {
-            later(Math.min(FIRST_AFTER_NANOS, settings.intervalNanos()), () -> beginPass(PartitionLog::endOffsetAtOpening));
+            later(
+                    Math.min(FIRST_AFTER_NANOS, settings.intervalNanos()),
+                    () -> beginPass(PartitionLog::endOffsetAtOpening));
         }
     }
 
