@@ -72,7 +72,8 @@ public final class GroupOwnKeys {
             same("streams.rack.aware.assignment.tags", StreamsKeys.TAGS);
 
     static {
-        String atOnce = "assignments are made at once, and cost little.";
+        String atOnce =
+                "assignments are made at once; those of a consumer or share group of more than 100 members after a pause of 1 ms for every five.";
         for (String kind : List.of("consumer", "share", "streams")) {
             idle(ofInt(kind + ".assignment.interval.ms", 1000, 0, atOnce));
             idle(ofBoolean(kind + ".assignor.offload.enable", true, atOnce));

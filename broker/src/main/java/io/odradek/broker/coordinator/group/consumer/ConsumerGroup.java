@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
+import io.odradek.broker.coordinator.group.shared.AssignmentPace;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupType;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
@@ -109,6 +110,10 @@ public final class ConsumerGroup implements Group {
 
     long metadataHash() {
         return metadataHash;
+    }
+
+    boolean mayBeAssigned(long wallMs) {
+        return AssignmentPace.allows(size(), assignmentTimestampMs, wallMs);
     }
 
     int assignmentEpoch() {

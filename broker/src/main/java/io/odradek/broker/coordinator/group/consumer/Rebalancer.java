@@ -51,7 +51,10 @@ final class Rebalancer {
             Effects out) {
         String later = regroup ? expressionToResolveLater(group, member) : "";
         refresh(group, regroup, later, image, now, out);
-        targets.update(group, image, now, out);
+        // A classic member has no later heartbeat to get its partitions with.
+        if (member.isClassic() || group.mayBeAssigned(now.wallMs())) {
+            targets.update(group, image, now, out);
+        }
         PartitionSet before = member.current().assigned();
         Current next = Reconciliation.next(member, group.assignmentEpoch(), owned, group.owners());
         if (!next.equals(member.current())) {

@@ -23,7 +23,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target assignment of a group (KIP-848): made anew once for each group epoch, by the assignor
+ * The target assignment of a group (KIP-848): made anew at most once for each group epoch, by the assignor
  * that most members ask for.
  */
 final class Targets {

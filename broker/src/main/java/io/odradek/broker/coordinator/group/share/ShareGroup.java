@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.share;
 
+import io.odradek.broker.coordinator.group.shared.AssignmentPace;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.GroupType;
@@ -38,6 +39,7 @@ public final class ShareGroup implements Group {
     private int epoch;
     private long metadataHash;
     private int assignmentEpoch;
+    private long assignedMs;
     private long lookedAt = Long.MIN_VALUE;
 
     ShareGroup(String groupId) {
@@ -52,7 +54,10 @@ public final class ShareGroup implements Group {
                 epoch = newEpoch;
                 metadataHash = hash;
             }
-            case ShareGroupTargetAssignmentMetadataValue it -> assignmentEpoch = it.assignmentEpoch();
+            case ShareGroupTargetAssignmentMetadataValue it -> {
+                assignmentEpoch = it.assignmentEpoch();
+                assignedMs = it.assignmentTimestamp();
+            }
             case ShareGroupStatePartitionMetadataValue it -> {
                 topics.clear();
                 Stream.concat(it.initializingTopics().stream(), it.initializedTopics().stream())
@@ -101,6 +106,10 @@ public final class ShareGroup implements Group {
 
     long metadataHash() {
         return metadataHash;
+    }
+
+    boolean isAssignmentDue(long wallMs) {
+        return assignmentEpoch < epoch() && AssignmentPace.allows(size(), assignedMs, wallMs);
     }
 
     int assignmentEpoch() {

@@ -165,7 +165,7 @@ final class ShareHeartbeats {
                 ShareTopics.add(group, group.subscriptions(), image, out);
             }
         }
-        if (group.assignmentEpoch() < group.epoch()) {
+        if (group.isAssignmentDue(now.wallMs())) {
             SimpleAssignor.assign(group.members(), image).forEach((id, partitions) -> {
                 if (!partitions.equals(member(group, id).target().topicPartitions())) {
                     out.append(CoordinatorRecord.of(
