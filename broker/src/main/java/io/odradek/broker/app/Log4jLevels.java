@@ -17,6 +17,7 @@ final class Log4jLevels implements LogLevels {
     private static final String ROOT = "root";
 
     private static LoggerContext context() {
+        LateLog.await();
         return LoggerContext.getContext(false);
     }
 

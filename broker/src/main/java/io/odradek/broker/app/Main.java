@@ -49,11 +49,16 @@ public final class Main {
     }
 
     private static void run(Arguments arguments, BrokerConfig config) throws StartupException {
-        InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         LibraryLog.install();
-        LackOfMemory.listen(Main::end);
+        LateLog.install(() -> LackOfMemory.listen(Main::end));
+        InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         Logger log = LoggerFactory.getLogger(Main.class);
-        Node node = Node.start(config, arguments.file(), Main::halt);
+        Node node;
+        try {
+            node = Node.start(config, arguments.file(), Main::halt);
+        } finally {
+            LateLog.await();
+        }
         config.warnings().forEach(log::warn);
         // What is wrong with this node alone would have ended it: kafka-server-start.sh -daemon
         // looks for this line.
@@ -104,7 +109,8 @@ public final class Main {
     /** One sentence in the log; whoever supervises the process starts it again. */
     private static void end(String sentence) {
         try {
-            LoggerFactory.getLogger(Main.class).error(sentence);
+            // Past the lines that may still be held: nobody waits for them.
+            LogManager.getLogger(Main.class).error(sentence);
         } finally {
             Runtime.getRuntime().halt(FAILED);
         }
@@ -112,6 +118,7 @@ public final class Main {
 
     /** A node that may be wrong must not run on. */
     private static void halt(Throwable why) {
+        LateLog.await();
         LoggerFactory.getLogger(Main.class).error("This node must stop now.", why);
         LogManager.shutdown();
         Console.drain();
