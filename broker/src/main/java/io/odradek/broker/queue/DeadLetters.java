@@ -120,7 +120,7 @@ final class DeadLetters {
     /** Of the records in one batch of the log, for no more than one is to be unpacked at a time. */
     private void copy(Letters.Origin origin, List<Span<Integer>> owed, String target) {
         long first = owed.getFirst().first();
-        PartitionKey partition = new PartitionKey(key.topicId(), key.partition());
+        PartitionKey partition = key.partitionKey();
         PartitionRead read = tools.replicas().readBetween(partition, leaderEpoch, first, first, 1, true);
         @Nullable LogSlice slice = read.slice();
         if (slice == null && read.error() != ErrorCode.NONE && read.error() != ErrorCode.OFFSET_OUT_OF_RANGE) {

@@ -57,7 +57,7 @@ final class Deliveries {
         this.tools = tools;
         this.key = key;
         this.callMs = tools.now().monotonicMs() + Standby.CALL_MS;
-        this.partition = new PartitionKey(key.topicId(), key.partition());
+        this.partition = key.partitionKey();
         this.leaderEpoch = kept.leaderEpoch();
         this.ledger = ledger;
         this.writer = new StateWriter(tools, key, kept.stateEpoch(), leaderEpoch, ledger, listener);

@@ -48,7 +48,7 @@ public final class Queues {
 
     /** The partition's leader in that epoch wants this broker to keep the share partition ready. */
     public void standBy(ShareKey key, int leaderEpoch) {
-        PartitionKey partition = new PartitionKey(key.topicId(), key.partition());
+        PartitionKey partition = key.partitionKey();
         queues.on(partition, part -> part.standBy(key, partition, leaderEpoch));
     }
 

@@ -87,7 +87,7 @@ final class Standby {
         }
         if (ready == null) {
             Ledger ledger = Ledger.standingBy(kept.startOffset());
-            PartitionKey partition = new PartitionKey(key.topicId(), key.partition());
+            PartitionKey partition = key.partitionKey();
             surveyor = new Surveyor(tools, partition, leaderEpoch, ledger, Surveyor.Role.STANDBY, this::go);
             ready = new Ready(ledger, kept.stateEpoch(), ShareCoordinator.NO_MARK);
         }
