@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -295,6 +296,7 @@ final class QueuesIT {
             group.awaitStart(reminders, records + 1, PATIENCE);
 
             Map<String, List<Long>> late = new TreeMap<>();
+            Map<Instant, Long> worst = new TreeMap<>();
             Set<Long> seen = new HashSet<>(Set.of(0L));
             for (Delivery one : workers.deliveries()) {
                 if (seen.add(one.offset())) {
@@ -306,9 +308,12 @@ final class QueuesIT {
                                     ? "2. before the restart"
                                     : dueMs < backMs ? "3. during it" : "4. after it";
                     late.computeIfAbsent(when, _ -> new ArrayList<>()).add(one.atMs() - dueMs);
+                    worst.merge(Instant.ofEpochMilli(one.atMs() / 100 * 100), one.atMs() - dueMs, Math::max);
                 }
             }
             late.forEach((when, ms) -> System.out.println("QueuesIT: due " + when + ": " + lateness(ms)));
+            worst.values().removeIf(ms -> ms <= 50);
+            System.out.println("QueuesIT: when records came more than 50 ms late: " + worst);
             StringBuilder logs = new StringBuilder();
             for (NodeProcess node : cluster.nodes()) {
                 logs.append(Files.readString(node.logFile()));
