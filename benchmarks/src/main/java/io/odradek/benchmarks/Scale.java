@@ -1,6 +1,8 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CpuTime;
+import io.odradek.benchmarks.load.Crowd;
+import io.odradek.benchmarks.load.FirstWrites;
 import io.odradek.benchmarks.load.IdlePartitions;
 import io.odradek.benchmarks.load.Proc;
 import io.odradek.benchmarks.load.SyncProducers;
@@ -15,6 +17,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.GroupType;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,13 +35,14 @@ import picocli.CommandLine.Option;
         name = "scale",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures what Odradek costs at rest while partitions, connections or brokers become"
+        description = "Measures what Odradek costs while partitions, connections, consumers, groups or brokers become"
                 + " more, and draws the curves.",
         footer = "--no-build takes the distribution as it is.")
 final class Scale implements Callable<Integer> {
     private static final String PROBE = "probe";
     private static final String EMPTY = "empty";
 
+    private static final int CONSUMERS_PER_GROUP = 5;
     private static final int PARTITIONS_PER_BROKER = 20;
     private static final long SIMULATED_SECOND = 1_000_000_000;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -46,6 +51,8 @@ final class Scale implements Callable<Integer> {
     enum Across {
         PARTITIONS,
         CONNECTIONS,
+        CONSUMERS,
+        GROUPS,
         BROKERS;
 
         @Override
@@ -66,14 +73,28 @@ final class Scale implements Callable<Integer> {
             split = ",",
             paramLabel = "N",
             description = "Of replication factor 3, on three nodes; default ${DEFAULT-VALUE}.")
-    private List<Integer> partitions = List.of(1, 1_000, 10_000, 30_000);
+    private List<Integer> partitions = List.of(1, 1_000, 10_000, 30_000, 100_000);
 
     @Option(
             names = "--connections",
             split = ",",
             paramLabel = "N",
             description = "Of waiting consumers, to three nodes; default ${DEFAULT-VALUE}.")
-    private List<Integer> connections = List.of(1, 100, 1_000, 5_000);
+    private List<Integer> connections = List.of(1, 100, 1_000, 10_000);
+
+    @Option(
+            names = "--consumers",
+            split = ",",
+            paramLabel = "N",
+            description = "In one group; default ${DEFAULT-VALUE}.")
+    private List<Integer> consumers = List.of(50, 500, 5_000);
+
+    @Option(
+            names = "--groups",
+            split = ",",
+            paramLabel = "N",
+            description = "Of five consumers; default ${DEFAULT-VALUE}.")
+    private List<Integer> groups = List.of(10, 100, 1_000);
 
     @Option(
             names = "--brokers",
@@ -84,6 +105,12 @@ final class Scale implements Callable<Integer> {
 
     @Option(names = "--seconds", paramLabel = "N", description = "How long each is measured; default ${DEFAULT-VALUE}.")
     private int seconds = 20;
+
+    @Option(
+            names = "--settling-seconds",
+            paramLabel = "N",
+            description = "How long the nodes are given to come to rest before; default ${DEFAULT-VALUE}.")
+    private long settlingSeconds = IdlePartitions.SETTLING.toSeconds();
 
     @Option(
             names = "--out",
@@ -105,6 +132,8 @@ final class Scale implements Callable<Integer> {
             Growth growth = switch (across) {
                 case PARTITIONS -> partitions();
                 case CONNECTIONS -> connections();
+                case CONSUMERS -> consumers();
+                case GROUPS -> groups();
                 case BROKERS -> brokers();
             };
             growth.draw(out.resolve(across + ".png"));
@@ -123,8 +152,8 @@ final class Scale implements Callable<Integer> {
             for (int count : partitions) {
                 IdlePartitions.grow(cluster, before, count);
                 before = count;
-                Thread.sleep(IdlePartitions.SETTLING);
                 measure(growth, count, cluster);
+                new Upsets(cluster, growth, count).measure();
             }
         }
         return growth;
@@ -137,7 +166,6 @@ final class Scale implements Callable<Integer> {
             cluster.createTopic(EMPTY, 30, 3, Map.of());
             for (int count : connections) {
                 try (var _ = new WaitingConsumers(cluster, EMPTY, count)) {
-                    Thread.sleep(IdlePartitions.SETTLING);
                     measure(growth, count, cluster);
                 }
             }
@@ -145,15 +173,59 @@ final class Scale implements Callable<Integer> {
         return growth;
     }
 
+    private Growth consumers() throws IOException, InterruptedException, ExecutionException {
+        var growth = new Growth("One group whose consumers join at once, as many as partitions", "consumers");
+        for (int count : consumers) {
+            gather(growth, count, 1, count);
+        }
+        return growth;
+    }
+
+    private Growth groups() throws IOException, InterruptedException, ExecutionException {
+        var growth = new Growth("Groups of five consumers that join at once", "groups");
+        for (int count : groups) {
+            gather(growth, count, count, CONSUMERS_PER_GROUP);
+        }
+        return growth;
+    }
+
+    private void gather(Growth growth, int number, int count, int membersEach)
+            throws IOException, InterruptedException, ExecutionException {
+        try (var cluster = Contender.PAGE_CACHE.start(3)) {
+            cluster.createTopic(EMPTY, membersEach, 1, Map.of());
+            FirstWrites.await(cluster, EMPTY, membersEach);
+            for (GroupType protocol : List.of(GroupType.CLASSIC, GroupType.CONSUMER)) {
+                try (var crowd = new Crowd(cluster, protocol, EMPTY, count, membersEach)) {
+                    String name = protocol.toString().toLowerCase(Locale.ROOT);
+                    CpuTime before = CpuTime.of(cluster);
+                    long began = System.nanoTime();
+                    crowd.join();
+                    growth.add(
+                            number,
+                            name + ": until each has its partition",
+                            Unit.SECONDS,
+                            (System.nanoTime() - began) / 1e9);
+                    growth.add(
+                            number,
+                            name + ": all nodes meanwhile",
+                            Unit.CPU_SECONDS,
+                            CpuTime.of(cluster).since(before).sum());
+                    growth.add(number, name + ": a node afterwards", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
+                }
+            }
+        }
+    }
+
+    private double percentOfACore(ProcessCluster cluster) throws InterruptedException {
+        return 100
+                * CpuTime.during(cluster, seconds).sum()
+                / seconds
+                / cluster.nodes().size();
+    }
+
     private void measure(Growth growth, int number, ProcessCluster cluster) throws InterruptedException {
-        growth.add(
-                number,
-                "a node at rest",
-                Unit.PERCENT_OF_A_CORE,
-                100
-                        * CpuTime.during(cluster, seconds).sum()
-                        / seconds
-                        / cluster.nodes().size());
+        Thread.sleep(Duration.ofSeconds(settlingSeconds));
+        growth.add(number, "a node at rest", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
         var pids = cluster.nodes().stream().map(NodeProcess::pid).toList();
         growth.add(
                 number,
