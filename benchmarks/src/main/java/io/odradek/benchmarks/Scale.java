@@ -73,7 +73,7 @@ final class Scale implements Callable<Integer> {
             split = ",",
             paramLabel = "N",
             description = "Of replication factor 3, on three nodes; default ${DEFAULT-VALUE}.")
-    private List<Integer> partitions = List.of(1, 1_000, 10_000, 30_000, 100_000);
+    private List<Integer> partitions = List.of(1, 1_000, 10_000, 30_000);
 
     @Option(
             names = "--connections",
