@@ -52,6 +52,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     private final ReadyPartitions ready = new ReadyPartitions();
     private final List<SessionPartition> changed = new ArrayList<>();
     private final Set<SessionPartition> trailing = new LinkedHashSet<>();
+    private final @Nullable Laggards laggards;
     private final ArrayDeque<FetchCall> parked = new ArrayDeque<>();
     private final ArrayDeque<FetchCall> arrived = new ArrayDeque<>();
     private boolean looking;
@@ -75,6 +76,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         this.partitions = new SessionPartitions(this, home, first);
         this.lastUsedNanos = home.shard().nanoTime();
         this.lookedBackNanos = lastUsedNanos;
+        this.laggards = follower ? new Laggards(ready, lastUsedNanos) : null;
     }
 
     int id() {
@@ -149,7 +151,8 @@ final class FetchSession implements FetchWatch.Subscriber {
         apply(call);
         parked.add(call);
         long wait = TimeUnit.MILLISECONDS.toNanos(Math.min(call.request().maxWaitMs(), WAIT_MS_MAX));
-        call.startTimer(shard(), trailing.isEmpty() ? wait : Math.min(wait, LOOK_BACK_NANOS), this::pump);
+        boolean settled = trailing.isEmpty() && (laggards == null || laggards.isEmpty());
+        call.startTimer(shard(), settled ? wait : Math.min(wait, LOOK_BACK_NANOS), this::pump);
         pump();
     }
 
@@ -177,9 +180,13 @@ final class FetchSession implements FetchWatch.Subscriber {
         Map<Integer, List<Runnable>> progress = new HashMap<>();
         for (FetchRequest.FetchTopic topic : call.request().topics()) {
             for (FetchRequest.FetchPartition told : topic.partitions()) {
-                if (isFollower() && told.partitionMaxBytes() <= 0) {
+                if (laggards != null && told.partitionMaxBytes() <= 0) {
+                    @Nullable SessionPartition known = partitions.get(topic.topic(), topic.topicId(), told.partition());
+                    if (known != null) {
+                        laggards.progress(known, told.fetchOffset());
+                    }
                     tell(
-                            partitions.get(topic.topic(), topic.topicId(), told.partition()),
+                            known,
                             (replicas, watch) -> replicas.progress(
                                     watch, told.currentLeaderEpoch(), told.fetchOffset(), told.flushedOffset()),
                             progress);
@@ -292,6 +299,9 @@ final class FetchSession implements FetchWatch.Subscriber {
             }
         }
         trailing.clear();
+        if (laggards != null) {
+            laggards.releaseAll();
+        }
     }
 
     private void trail(SessionPartition partition) {
@@ -465,8 +475,10 @@ final class FetchSession implements FetchWatch.Subscriber {
             partition.sent(read);
             trail(partition);
             // A follower is sent each record once; a consumer until it names a later position.
-            if (!isFollower() || read.more()) {
+            if (laggards == null) {
                 ready.add(partition);
+            } else {
+                laggards.sent(partition, read, shard().nanoTime());
             }
         }
     }

@@ -5,15 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.log.batch.BatchBuilder;
-import io.odradek.wire.codec.ByteRecords;
-import io.odradek.wire.message.FetchRequest;
-import io.odradek.wire.message.FetchRequest.FetchPartition;
-import io.odradek.wire.message.FetchRequest.FetchTopic;
 import io.odradek.wire.message.FetchResponse;
-import io.odradek.wire.message.ProduceRequest;
-import io.odradek.wire.message.ProduceResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,11 +69,12 @@ final class TrailingWatermarkTest {
         for (int i = 0; i < PARTITIONS; i++) {
             WireClient follower = new WireClient(cluster().broker(1).port());
             followers.add(follower);
-            sessions[i] = fetch(follower, 0, 0, 0, mention(i, 0, 1 << 20)).sessionId();
-            write(i);
-            assertEquals(0, watermark(fetch(follower, sessions[i], 1, 5000)));
-            fetch(follower, sessions[i], 2, 0, mention(i, 1, 0));
-            write(i);
+            sessions[i] = played().fetch(follower, 0, 0, 0, played().mention(i, 0, 1 << 20))
+                    .sessionId();
+            played().write(i);
+            assertEquals(0, watermark(played().fetch(follower, sessions[i], 1, 5000)));
+            played().fetch(follower, sessions[i], 2, 0, played().mention(i, 1, 0));
+            played().write(i);
         }
         // The second records wait for requests of broker 2 when the first ones are committed.
         cluster().fence(3);
@@ -96,9 +89,9 @@ final class TrailingWatermarkTest {
         }
         for (int i = 0; i < PARTITIONS; i++) {
             WireClient follower = followers.get(i);
-            long told = watermark(fetch(follower, sessions[i], 3, 5000));
+            long told = watermark(played().fetch(follower, sessions[i], 3, 5000));
             if (told < 1) {
-                told = watermark(fetch(follower, sessions[i], 4, 300));
+                told = watermark(played().fetch(follower, sessions[i], 4, 300));
             }
             assertEquals(1, told, "partition " + i);
             follower.close();
@@ -109,77 +102,23 @@ final class TrailingWatermarkTest {
     @Test
     void whoAsksWithMuchPatienceIsToldSoon() throws Exception {
         try (WireClient follower = new WireClient(cluster().broker(1).port())) {
-            int session = fetch(follower, 0, 0, 0, mention(0, 0, 1 << 20)).sessionId();
-            write(0);
-            assertEquals(0, watermark(fetch(follower, session, 1, 5000)));
-            fetch(follower, session, 2, 0, mention(0, 1, 0));
+            int session = played().fetch(follower, 0, 0, 0, played().mention(0, 0, 1 << 20))
+                    .sessionId();
+            played().write(0);
+            assertEquals(0, watermark(played().fetch(follower, session, 1, 5000)));
+            played().fetch(follower, session, 2, 0, played().mention(0, 1, 0));
             cluster().fence(3);
             long began = System.nanoTime();
             long told = -1;
             for (int epoch = 3; told < 1; epoch++) {
-                told = watermark(fetch(follower, session, epoch, 15_000));
+                told = watermark(played().fetch(follower, session, epoch, 15_000));
             }
             assertTrue(System.nanoTime() - began < 10_000_000_000L, "it waited to the end");
         }
     }
 
-    private void write(int partition) throws Exception {
-        BatchBuilder batch = new BatchBuilder();
-        batch.add(1000, null, ByteBuffer.allocate(10));
-        ProduceRequest request = new ProduceRequest(
-                null,
-                (short) 1,
-                5000,
-                List.of(new ProduceRequest.TopicProduceData(
-                        "",
-                        topic,
-                        List.of(new ProduceRequest.PartitionProduceData(partition, new ByteRecords(batch.build()))))));
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
-            assertEquals(
-                    0,
-                    client.call(request, 13, ProduceResponse.class)
-                            .responses()
-                            .getFirst()
-                            .partitionResponses()
-                            .getFirst()
-                            .errorCode());
-        }
-    }
-
-    /**
-     * @param bytesMax 0 only to tell how far the follower has come
-     */
-    private FetchPartition mention(int partition, long offset, int bytesMax) {
-        return FetchPartition.builder()
-                .partition(partition)
-                .currentLeaderEpoch(cluster().partition(topic, partition).leaderEpoch())
-                .fetchOffset(offset)
-                .lastFetchedEpoch(-1)
-                .logStartOffset(0)
-                .flushedOffset(offset)
-                .partitionMaxBytes(bytesMax)
-                .build();
-    }
-
-    private FetchResponse fetch(
-            WireClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... mentioned)
-            throws Exception {
-        long epoch = Objects.requireNonNull(cluster().image().brokers().get(2)).epoch();
-        return follower.call(
-                FetchRequest.builder()
-                        .replicaState(new FetchRequest.ReplicaState(2, epoch))
-                        .maxWaitMs(waitMs)
-                        .minBytes(1)
-                        .maxBytes(1 << 20)
-                        .sessionId(session)
-                        .sessionEpoch(sessionEpoch)
-                        .topics(
-                                mentioned.length == 0
-                                        ? List.of()
-                                        : List.of(new FetchTopic("", topic, List.of(mentioned))))
-                        .build(),
-                FetchRequest.MAX_VERSION,
-                FetchResponse.class);
+    private PlayedFollower played() {
+        return new PlayedFollower(cluster(), topic);
     }
 
     /** What the answer says is committed; -1 when it says nothing. */

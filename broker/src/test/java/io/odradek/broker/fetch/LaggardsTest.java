@@ -1,0 +1,56 @@
+package io.odradek.broker.fetch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.broker.replica.partition.FetchWatch;
+import io.odradek.broker.replica.partition.PartitionRead;
+import io.odradek.wire.api.ErrorCode;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class LaggardsTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final long WATERMARK = 100;
+
+    private final ReadyPartitions ready = new ReadyPartitions();
+    private final Laggards laggards = new Laggards(ready, 0);
+    private final SessionPartition old = partition(0);
+    private final SessionPartition live = partition(1);
+
+    private static SessionPartition partition(int index) {
+        return new SessionPartition("spool", new UUID(1, 1), index, null, 0, ErrorCode.NONE);
+    }
+
+    private List<SessionPartition> send(SessionPartition partition, long until, boolean more, long nowNanos) {
+        partition.start(FetchWatch.Order.Kind.FOLLOWER_STREAM, until, 0, -1, -1, 1);
+        var read = new PartitionRead(
+                ErrorCode.NONE, WATERMARK, 0, null, null, until, more, false, 1, 0, -1, -1, List.of());
+        laggards.sent(partition, read, nowNanos);
+        return ready.takeAll();
+    }
+
+    @Test
+    void whileNoProducerWaitsPortionsFollowEachOther() {
+        assertEquals(List.of(old), send(old, 10, true, 0));
+        send(live, WATERMARK + 1, false, 0);
+        assertEquals(List.of(old), send(old, 20, true, 2 * SECOND));
+    }
+
+    @Test
+    void whileProducersWaitTheNextFollowsWhenAllOfTheLastIsThere() {
+        send(live, WATERMARK + 1, false, 0);
+        assertEquals(List.of(), send(old, 10, true, 1));
+        laggards.progress(old, 9);
+        assertEquals(List.of(), ready.takeAll());
+        laggards.progress(old, 10);
+        assertEquals(List.of(old), ready.takeAll());
+    }
+
+    @Test
+    void aReplicaThatMayBeInSyncNeverWaits() {
+        send(live, WATERMARK + 1, false, 0);
+        assertEquals(List.of(live), send(live, WATERMARK + 2, true, 1));
+        assertEquals(List.of(old), send(old, WATERMARK, true, 1));
+    }
+}
