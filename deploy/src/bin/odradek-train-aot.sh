@@ -82,6 +82,8 @@ share() {
 # Every other one of these is never due. So the group's state is in many pieces, which are loaded again after the failover.
 awk 'BEGIN { for (i = 0; i < 20000; i++) printf "delivery.time:%s%06d\tlater\n", i % 2 ? "9000000" : "1000000", i }' | produce --reader-property parse.headers=true
 share 50000
+# What a failover does for each partition is compiled early only if it was done often.
+"$bin/kafka-topics.sh" --bootstrap-server "$server" --create --topic many --partitions 1500 --replication-factor 3 > /dev/null
 end "${nodes[3]}"
 seq 1 1000 | produce
 share 1000

@@ -33,11 +33,10 @@ public final class IsrChanges implements MetadataListener, MultiCollector {
             return;
         }
         for (ImageDelta.TopicDelta topic : delta.topics().values()) {
-            for (int index : topic.partitions()) {
-                delta.before()
-                        .partition(topic.id(), index)
-                        .ifPresent(
-                                before -> image.partition(topic.id(), index).ifPresent(after -> count(before, after)));
+            for (ImageDelta.PartitionDelta partition : topic.partitions()) {
+                if (partition.before() != null && partition.after() != null) {
+                    count(partition.before(), partition.after());
+                }
             }
         }
     }

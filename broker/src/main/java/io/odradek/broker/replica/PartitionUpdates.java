@@ -5,13 +5,12 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.controller.image.ImageDelta.Kind;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,7 @@ final class PartitionUpdates {
             TopicSettings.Source topics, int self, ClusterImage newer, ImageDelta delta, boolean going) {
         PartitionUpdates all = new PartitionUpdates(topics, self, newer);
         for (TopicDelta topic : delta.topics().values()) {
-            all.changed(delta.before(), going, topic);
+            all.changed(going, topic);
         }
         if (changeDefaults(delta, self)) {
             newer.topics().values().forEach(all::reconfigured);
@@ -68,19 +67,17 @@ final class PartitionUpdates {
         });
     }
 
-    private void changed(ClusterImage before, boolean going, TopicDelta topic) {
-        for (int partition : topic.partitions()) {
-            PartitionKey key = new PartitionKey(topic.id(), partition);
-            if (topic.kind() == Kind.REMOVED) {
+    private void changed(boolean going, TopicDelta topic) {
+        @Nullable TopicSettings settings = null;
+        for (PartitionDelta partition : topic.partitions()) {
+            PartitionKey key = new PartitionKey(topic.id(), partition.index());
+            @Nullable PartitionImage now = partition.after();
+            boolean had = partition.before() != null && partition.before().isReplica(self);
+            if (now == null) {
                 updates.put(key, new PartitionUpdate(key, topic.name(), null, null, false, null));
-                continue;
-            }
-            @Nullable
-            PartitionImage now = newer.partition(topic.id(), partition).orElse(null);
-            boolean had = wasMine(before, topic.id(), partition);
-            if (now != null && (now.isReplica(self) || had)) {
-                updates.put(
-                        key, new PartitionUpdate(key, topic.name(), now, settings(topic.name()), going && !had, null));
+            } else if (had || now.isReplica(self)) {
+                settings = settings == null ? settings(topic.name()) : settings;
+                updates.put(key, new PartitionUpdate(key, topic.name(), now, settings, going && !had, null));
             }
         }
     }
@@ -97,11 +94,5 @@ final class PartitionUpdates {
 
     private TopicSettings settings(String topic) {
         return settingsOf.computeIfAbsent(newer.configsOf(ConfigResource.topic(topic)), _ -> topics.of(newer, topic));
-    }
-
-    private boolean wasMine(ClusterImage before, UUID topicId, int partition) {
-        return before.partition(topicId, partition)
-                .filter(p -> p.isReplica(self))
-                .isPresent();
     }
 }

@@ -1,34 +1,36 @@
 package io.odradek.controller.image;
 
 import io.odradek.controller.image.ImageDelta.Kind;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what a batch touched. */
 final class ChangeSet {
-    private final Map<UUID, SortedSet<Integer>> partitions = new LinkedHashMap<>();
+    private final Map<UUID, BitSet> partitions = new LinkedHashMap<>();
     private final Set<Integer> brokers = new LinkedHashSet<>();
     private final Set<ConfigResource> configs = new LinkedHashSet<>();
     private boolean features;
     private boolean access;
 
     void topic(UUID id) {
-        partitions.computeIfAbsent(id, _ -> new TreeSet<>());
+        partitions.computeIfAbsent(id, _ -> new BitSet());
     }
 
     void partition(UUID topicId, int partition) {
-        partitions.computeIfAbsent(topicId, _ -> new TreeSet<>()).add(partition);
+        partitions.computeIfAbsent(topicId, _ -> new BitSet()).set(partition);
     }
 
     void broker(int id) {
@@ -112,19 +114,31 @@ final class ChangeSet {
     }
 
     private static @Nullable TopicDelta delta(
-            UUID id, @Nullable TopicImage before, @Nullable TopicImage after, SortedSet<Integer> touched) {
+            UUID id, @Nullable TopicImage before, @Nullable TopicImage after, BitSet touched) {
         if (after == null) {
             // Created and removed in one batch: nobody ever saw it.
-            return before == null ? null : new TopicDelta(id, before.name(), Kind.REMOVED, all(before));
+            return before == null
+                    ? null
+                    : new TopicDelta(id, before.name(), Kind.REMOVED, deltas(before, null, all(before)));
         }
         return before == null
-                ? new TopicDelta(id, after.name(), Kind.CREATED, all(after))
-                : new TopicDelta(id, after.name(), Kind.CHANGED, Collections.unmodifiableSortedSet(touched));
+                ? new TopicDelta(id, after.name(), Kind.CREATED, deltas(null, after, all(after)))
+                : new TopicDelta(id, after.name(), Kind.CHANGED, deltas(before, after, touched.stream()));
     }
 
-    private static SortedSet<Integer> all(TopicImage topic) {
-        SortedSet<Integer> all = new TreeSet<>();
-        topic.partitions().forEach(p -> all.add(p.partition()));
-        return Collections.unmodifiableSortedSet(all);
+    private static IntStream all(TopicImage topic) {
+        return IntStream.range(0, topic.partitions().size());
+    }
+
+    private static List<PartitionDelta> deltas(
+            @Nullable TopicImage before, @Nullable TopicImage after, IntStream indexes) {
+        return indexes.mapToObj(i -> new PartitionDelta(i, at(before, i), at(after, i)))
+                .toList();
+    }
+
+    private static @Nullable PartitionImage at(@Nullable TopicImage topic, int index) {
+        return topic == null || index >= topic.partitions().size()
+                ? null
+                : topic.partitions().get(index);
     }
 }

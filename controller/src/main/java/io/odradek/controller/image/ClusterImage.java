@@ -51,9 +51,10 @@ public record ClusterImage(
     }
 
     public Optional<PartitionImage> partition(UUID topicId, int partition) {
-        return topic(topicId)
-                .filter(t -> partition >= 0 && partition < t.partitions().size())
-                .map(t -> t.partitions().get(partition));
+        @Nullable TopicImage topic = topics.get(topicId);
+        return topic == null || partition < 0 || partition >= topic.partitions().size()
+                ? Optional.empty()
+                : Optional.of(topic.partitions().get(partition));
     }
 
     /** The dynamic configs of {@code resource}; empty when none are set. */

@@ -1,9 +1,10 @@
 package io.odradek.controller.image;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What differs between two images; its size is that of the change, not of the cluster. Details are
@@ -30,9 +31,20 @@ public record ImageDelta(
     }
 
     /**
-     * @param partitions the partitions that came or changed; all of a created or removed topic
+     * @param partitions those that came or changed, by their number; all of a created or removed topic
      */
-    public record TopicDelta(UUID id, String name, Kind kind, SortedSet<Integer> partitions) {}
+    public record TopicDelta(UUID id, String name, Kind kind, List<PartitionDelta> partitions) {}
+
+    /**
+     * Looked up once for all who follow a change: producers wait while a failover is followed.
+     *
+     * @param before null for one that came
+     * @param after null for one that went
+     */
+    public record PartitionDelta(
+            int index,
+            @Nullable PartitionImage before,
+            @Nullable PartitionImage after) {}
 
     public boolean isEmpty() {
         return topics.isEmpty() && brokers.isEmpty() && configs.isEmpty() && !featuresChanged && !accessChanged;

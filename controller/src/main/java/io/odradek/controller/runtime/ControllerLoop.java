@@ -289,12 +289,12 @@ public final class ControllerLoop implements StateMachine {
             List<Answered> kept,
             Waiter waiter,
             Consumer<Answer<R>> answer) {
-        byte[] batch = MetadataBatch.newBuilder()
+        MetadataBatch content = MetadataBatch.newBuilder()
                 .addAllRecords(decision.records())
                 .setTimestampMs(shard.wallClockMs())
                 .addAllAnswered(kept)
-                .build()
-                .toByteArray();
+                .build();
+        byte[] batch = content.toByteArray();
         if (batch.length > RaftConfig.ENTRY_BYTES_MAX) {
             answer.accept(new Answer.Failed<>(
                     "The change takes %d bytes of metadata, more than the %d of one batch; ask for less at once."
@@ -306,7 +306,7 @@ public final class ControllerLoop implements StateMachine {
                 ImageDelta exact = index == delta.after().offset() ? delta : current.preview(decision, index, term);
                 current.accept(decision, exact);
                 lastIndex = index;
-                pending.add(index, exact.after(), waiter);
+                pending.add(index, content, exact.after(), waiter);
                 return true;
             }
             case Raft.Proposal.Busy() -> answer.accept(new Answer.Busy<>());
@@ -353,8 +353,8 @@ public final class ControllerLoop implements StateMachine {
 
     @Override
     public void apply(long index, int entryTerm, byte[] command) {
-        MetadataBatch batch = parse(index, command);
         Pending.@Nullable Batch own = pending.committed(index);
+        MetadataBatch batch = own == null ? parse(index, command) : own.content();
         if (own != null) {
             // Replayed already, when it was accepted: the very same records on the same image.
             committed = own.image();

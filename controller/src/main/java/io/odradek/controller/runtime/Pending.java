@@ -1,6 +1,7 @@
 package io.odradek.controller.runtime;
 
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.control.metadata.MetadataBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +23,12 @@ final class Pending {
     /**
      * @param image as it is once the batch is committed
      */
-    record Batch(long index, ClusterImage image, List<Waiter> waiters) {}
+    record Batch(long index, MetadataBatch content, ClusterImage image, List<Waiter> waiters) {}
 
-    void add(long index, ClusterImage image, Waiter waiter) {
+    void add(long index, MetadataBatch content, ClusterImage image, Waiter waiter) {
         List<Waiter> waiters = new ArrayList<>(1);
         waiters.add(waiter);
-        batches.add(new Batch(index, image, waiters));
+        batches.add(new Batch(index, content, image, waiters));
     }
 
     /** Waits for what is last in the log; false when nothing is under way. */

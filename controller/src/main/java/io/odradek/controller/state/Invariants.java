@@ -5,11 +5,13 @@ import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,7 @@ public final class Invariants {
             checkBroker(before.brokers().get(id), after.brokers().get(id));
         }
         for (TopicDelta topic : delta.topics().values()) {
-            checkTopic(before, after, topic);
+            checkTopic(after, topic);
         }
     }
 
@@ -54,7 +56,7 @@ public final class Invariants {
                 after.id());
     }
 
-    private static void checkTopic(ClusterImage before, ClusterImage after, TopicDelta delta) {
+    private static void checkTopic(ClusterImage after, TopicDelta delta) {
         @Nullable TopicImage now = after.topics().get(delta.id());
         @Nullable UUID id = after.topicIds().get(delta.name());
         if (now == null) {
@@ -63,94 +65,64 @@ public final class Invariants {
         }
         require(delta.id().equals(id), "topic %s has lost its name", delta.name());
         require(!now.partitions().isEmpty(), "topic %s has no partition", delta.name());
-        for (int i : delta.partitions()) {
-            PartitionImage partition = now.partitions().get(i);
-            checkPartition(delta.name(), partition, after);
-            @Nullable PartitionImage old = before.partition(delta.id(), i).orElse(null);
-            if (old != null) {
-                checkStep(delta.name(), old, partition);
+        for (PartitionDelta partition : delta.partitions()) {
+            PartitionImage p = Objects.requireNonNull(partition.after());
+            @Nullable String flaw = flaw(p, after);
+            if (flaw == null && partition.before() != null) {
+                flaw = flawOfStep(partition.before(), p);
+            }
+            if (flaw != null) {
+                throw violation("%s-%d: %s, in %s".formatted(delta.name(), p.partition(), flaw, p));
             }
         }
     }
 
-    private static void checkPartition(String topic, PartitionImage p, ClusterImage image) {
+    /** Allocates nothing where all is well: a failover has every partition of a broker checked while producers wait. */
+    private static @Nullable String flaw(PartitionImage p, ClusterImage image) {
+        List<Integer> replicas = p.replicas();
         List<Integer> isr = p.isr();
-        List<Integer> elr = p.eligibleLeaderReplicas();
-        require(
-                !p.replicas().isEmpty() && distinct(p.replicas()),
-                "replicas of %s-%d are %s",
-                topic,
-                p.partition(),
-                p.replicas());
-        require(
-                distinct(isr) && p.replicas().containsAll(isr),
-                "ISR %s of %s-%d is no part of its replicas",
-                isr,
-                topic,
-                p.partition());
-        require(
-                distinct(elr) && p.replicas().containsAll(elr),
-                "ELR %s of %s-%d is no part of its replicas",
-                elr,
-                topic,
-                p.partition());
-        require(
-                elr.stream().noneMatch(isr::contains),
-                "ELR %s of %s-%d and ISR %s overlap",
-                elr,
-                topic,
-                p.partition(),
-                isr);
-        require(
-                p.leader() == NO_LEADER ? isr.isEmpty() : isr.contains(p.leader()),
-                "leader %d of %s-%d and ISR %s do not fit",
-                p.leader(),
-                topic,
-                p.partition(),
-                isr);
-        require(
-                distinct(p.addingReplicas())
-                        && distinct(p.removingReplicas())
-                        && p.replicas().containsAll(p.addingReplicas())
-                        && p.replicas().containsAll(p.removingReplicas())
-                        && p.removingReplicas().size() < p.replicas().size()
-                        && p.addingReplicas().stream().noneMatch(p.removingReplicas()::contains),
-                "replicas %s of %s-%d cannot be adding %s and removing %s",
-                p.replicas(),
-                topic,
-                p.partition(),
-                p.addingReplicas(),
-                p.removingReplicas());
-        require(
-                p.directories().isEmpty()
-                        || p.directories().size() == p.replicas().size(),
-                "directories %s of %s-%d are not those of its replicas %s",
-                p.directories(),
-                topic,
-                p.partition(),
-                p.replicas());
-        for (int member : isr) {
-            require(
-                    View.isActive(image, member, p.directory(member)),
-                    "broker %d, in the ISR of %s-%d, is fenced or stopping, or its directory failed",
-                    member,
-                    topic,
-                    p.partition());
+        if (replicas.isEmpty() || !isSubset(replicas, replicas)) {
+            return "its replicas are none, or not distinct";
         }
+        if (!isSubset(isr, replicas)) {
+            return "its ISR is no part of its replicas";
+        }
+        if (!isSubset(p.eligibleLeaderReplicas(), replicas)) {
+            return "its ELR is no part of its replicas";
+        }
+        if (overlap(p.eligibleLeaderReplicas(), isr)) {
+            return "its ELR and ISR overlap";
+        }
+        if (p.leader() == NO_LEADER ? !isr.isEmpty() : !isr.contains(p.leader())) {
+            return "its leader and ISR do not fit";
+        }
+        if (!isSubset(p.addingReplicas(), replicas)
+                || !isSubset(p.removingReplicas(), replicas)
+                || p.removingReplicas().size() == replicas.size()
+                || overlap(p.addingReplicas(), p.removingReplicas())) {
+            return "it cannot be adding and removing these replicas";
+        }
+        if (!p.directories().isEmpty() && p.directories().size() != replicas.size()) {
+            return "its directories are not those of its replicas";
+        }
+        for (int i = 0; i < isr.size(); i++) {
+            int member = isr.get(i);
+            if (!View.isActive(image, member, p.directory(member))) {
+                return "broker " + member + " in its ISR is fenced or stopping, or its directory failed";
+            }
+        }
+        return null;
     }
 
-    private static void checkStep(String topic, PartitionImage old, PartitionImage now) {
-        require(
-                now.partitionEpoch() > old.partitionEpoch(),
-                "partition epoch of %s-%d did not rise",
-                topic,
-                now.partition());
-        require(
-                now.leaderEpoch() > old.leaderEpoch()
-                        || (now.leaderEpoch() == old.leaderEpoch() && now.leader() == old.leader()),
-                "leader epoch of %s-%d did not rise",
-                topic,
-                now.partition());
+    private static @Nullable String flawOfStep(PartitionImage old, PartitionImage now) {
+        if (now.partitionEpoch() <= old.partitionEpoch()) {
+            return "its partition epoch did not rise";
+        }
+        if (now.leaderEpoch() < old.leaderEpoch()
+                || (now.leaderEpoch() == old.leaderEpoch() && now.leader() != old.leader())) {
+            return "its leader epoch did not rise";
+        }
+        return null;
     }
 
     /** Brokers that stopped being active must have left every ISR. */
@@ -158,15 +130,13 @@ public final class Invariants {
         for (int id : delta.brokers()) {
             if (!View.isActive(delta.after(), id) || lostDirectories(delta, id)) {
                 for (TopicPartition tp : index.of(id)) {
-                    require(
-                            delta.after()
-                                    .partition(tp.topicId(), tp.partition())
-                                    .filter(p -> p.isr().contains(id))
-                                    .filter(p -> !View.isActive(delta.after(), id, p.directory(id)))
-                                    .isEmpty(),
-                            "broker %d is not active but in the ISR of %s",
-                            id,
-                            tp);
+                    @Nullable
+                    PartitionImage p = delta.after()
+                            .partition(tp.topicId(), tp.partition())
+                            .orElse(null);
+                    if (p != null && p.isr().contains(id) && !View.isActive(delta.after(), id, p.directory(id))) {
+                        throw violation("broker %d is not active but in the ISR of %s".formatted(id, tp));
+                    }
                 }
             }
         }
@@ -178,14 +148,28 @@ public final class Invariants {
         return before != null && after != null && !after.logDirs().containsAll(before.logDirs());
     }
 
-    private static boolean distinct(List<Integer> values) {
-        return new HashSet<>(values).size() == values.size();
+    /** Whether each of {@code some} is among {@code all}, and named once. */
+    private static boolean isSubset(List<Integer> some, List<Integer> all) {
+        for (int i = 0; i < some.size(); i++) {
+            if (some.indexOf(some.get(i)) != i || !all.contains(some.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean overlap(List<Integer> some, List<Integer> others) {
+        return !some.isEmpty() && !Collections.disjoint(some, others);
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // Every caller is in this file.
     private static void require(boolean holds, String broken, Object... details) {
         if (!holds) {
-            throw new Violation("Metadata invariant broken: " + broken.formatted(details) + ".");
+            throw violation(broken.formatted(details));
         }
+    }
+
+    private static Violation violation(String broken) {
+        return new Violation("Metadata invariant broken: " + broken + ".");
     }
 }

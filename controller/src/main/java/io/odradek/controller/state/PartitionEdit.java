@@ -122,6 +122,9 @@ final class PartitionEdit {
     }
 
     private List<UUID> directories() {
+        if (assignments.isEmpty() && !old.directories().isEmpty() && replicas.equals(old.replicas())) {
+            return old.directories();
+        }
         List<UUID> all = replicas.stream().map(this::directory).toList();
         return all.stream().allMatch(PartitionImage.UNASSIGNED::equals) ? List.of() : all;
     }

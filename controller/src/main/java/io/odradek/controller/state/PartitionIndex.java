@@ -2,6 +2,7 @@ package io.odradek.controller.state;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
@@ -35,44 +36,55 @@ final class PartitionIndex {
     static PartitionIndex of(ClusterImage image) {
         PartitionIndex index = new PartitionIndex();
         for (TopicImage topic : image.topics().values()) {
-            topic.partitions().forEach(p -> index.add(topic.id(), p));
+            topic.partitions().forEach(p -> index.follow(new TopicPartition(topic.id(), p.partition()), null, p));
         }
         return index;
     }
 
     void follow(ImageDelta delta) {
         for (TopicDelta topic : delta.topics().values()) {
-            for (int partition : topic.partitions()) {
-                @Nullable PartitionImage old = find(delta.before(), topic.id(), partition);
-                if (old != null) {
-                    remove(topic.id(), old);
-                }
-                @Nullable PartitionImage now = find(delta.after(), topic.id(), partition);
-                if (now != null) {
-                    add(topic.id(), now);
-                }
+            for (PartitionDelta partition : topic.partitions()) {
+                follow(new TopicPartition(topic.id(), partition.index()), partition.before(), partition.after());
             }
         }
     }
 
-    private static @Nullable PartitionImage find(ClusterImage image, UUID topic, int partition) {
-        return image.partition(topic, partition).orElse(null);
+    private void follow(TopicPartition tp, @Nullable PartitionImage old, @Nullable PartitionImage now) {
+        // A failover changes every partition of a broker, and the place of none.
+        boolean moves = old == null
+                || now == null
+                || !old.replicas().equals(now.replicas())
+                || !old.directories().equals(now.directories());
+        if (old != null) {
+            removeLeadership(tp, old);
+            if (moves) {
+                removePlace(tp, old);
+            }
+        }
+        if (now != null) {
+            addLeadership(tp, now);
+            if (moves) {
+                addPlace(tp, now);
+            }
+        }
     }
 
-    private void add(UUID topicId, PartitionImage partition) {
-        TopicPartition tp = new TopicPartition(topicId, partition.partition());
+    private void addPlace(TopicPartition tp, PartitionImage partition) {
         for (int replica : partition.replicas()) {
             byReplica.computeIfAbsent(replica, _ -> new LinkedHashSet<>()).add(tp);
         }
         partition.directories().forEach(id -> byDirectory.merge(id, 1, Integer::sum));
+        preferences.merge(partition.replicas().getFirst(), 1, Integer::sum);
+    }
+
+    private void addLeadership(TopicPartition tp, PartitionImage partition) {
         if (partition.leader() == PartitionImage.NO_LEADER) {
             leaderless.add(tp);
         } else if (isAway(partition)) {
             notPreferred.add(tp);
         }
-        int preferred = partition.replicas().getFirst();
-        preferences.merge(preferred, 1, Integer::sum);
         if (isAway(partition)) {
+            int preferred = partition.replicas().getFirst();
             away.merge(preferred, 1, Integer::sum);
             if (partition.isr().contains(preferred)) {
                 ableToReturn
@@ -91,19 +103,21 @@ final class PartitionIndex {
                 && partition.leader() != partition.replicas().getFirst();
     }
 
-    private void remove(UUID topicId, PartitionImage partition) {
-        TopicPartition tp = new TopicPartition(topicId, partition.partition());
-        int preferred = partition.replicas().getFirst();
-        preferences.computeIfPresent(preferred, (_, n) -> n == 1 ? null : n - 1);
-        if (isAway(partition)) {
-            away.computeIfPresent(preferred, (_, n) -> n == 1 ? null : n - 1);
-            take(ableToReturn, preferred, tp);
-        }
+    private void removePlace(TopicPartition tp, PartitionImage partition) {
+        preferences.computeIfPresent(partition.replicas().getFirst(), (_, n) -> n == 1 ? null : n - 1);
         for (int replica : partition.replicas()) {
             take(byReplica, replica, tp);
         }
         for (UUID directory : partition.directories()) {
             byDirectory.computeIfPresent(directory, (_, n) -> n == 1 ? null : n - 1);
+        }
+    }
+
+    private void removeLeadership(TopicPartition tp, PartitionImage partition) {
+        if (isAway(partition)) {
+            int preferred = partition.replicas().getFirst();
+            away.computeIfPresent(preferred, (_, n) -> n == 1 ? null : n - 1);
+            take(ableToReturn, preferred, tp);
         }
         leaderless.remove(tp);
         notPreferred.remove(tp);

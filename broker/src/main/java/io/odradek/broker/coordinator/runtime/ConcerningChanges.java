@@ -5,9 +5,9 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageDelta.Kind;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.controller.image.PartitionImage;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,18 +19,18 @@ final class ConcerningChanges {
 
     static boolean in(ImageDelta delta) {
         return delta.configs().stream().anyMatch(r -> r.type() == ConfigResource.Type.GROUP)
-                || delta.topics().values().stream().anyMatch(t -> concerns(delta, t))
+                || delta.topics().values().stream().anyMatch(ConcerningChanges::concerns)
                 || delta.brokers().stream().anyMatch(id -> moved(delta, id));
     }
 
-    private static boolean concerns(ImageDelta delta, TopicDelta topic) {
+    private static boolean concerns(TopicDelta topic) {
         if (topic.kind() != Kind.CHANGED) {
             return true;
         }
-        for (int partition : topic.partitions()) {
-            Optional<PartitionImage> before = delta.before().partition(topic.id(), partition);
-            Optional<PartitionImage> after = delta.after().partition(topic.id(), partition);
-            if (!before.map(PartitionImage::replicas).equals(after.map(PartitionImage::replicas))) {
+        for (PartitionDelta partition : topic.partitions()) {
+            @Nullable PartitionImage before = partition.before();
+            @Nullable PartitionImage after = partition.after();
+            if (before == null || after == null || !before.replicas().equals(after.replicas())) {
                 return true;
             }
         }

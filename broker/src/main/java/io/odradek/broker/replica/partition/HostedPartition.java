@@ -139,7 +139,9 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         if (change == PartitionReplica.Change.NEW_EPOCH) {
             roleEnded();
             if (replica.isLeader()) {
-                flush();
+                if (shard.durability() == Durability.SYNC) {
+                    flush();
+                }
                 leadership.begins();
             }
         }
