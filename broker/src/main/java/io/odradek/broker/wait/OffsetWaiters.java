@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetWaiters<T> {
     private record Entry<T>(long offset, T waiter) {}
 
-    private final ArrayDeque<Entry<T>> line = new ArrayDeque<>();
+    private final ArrayDeque<Entry<T>> line = new ArrayDeque<>(0);
 
     /**
      * Waits until {@code offset} is reached. Behind a waiter for a later offset it waits for that

@@ -65,10 +65,13 @@ final class LogRecovery {
         this.replay = new JournalReplay(parts);
     }
 
+    /** Leaves no file open: a start opens more logs than a process may have files. */
     static LogParts open(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws IOException {
-        return new LogRecovery(disk, directory, config, info, journal, nowMs).runOrAbandon();
+        LogParts parts = new LogRecovery(disk, directory, config, info, journal, nowMs).runOrAbandon();
+        parts.segments.closeHandles();
+        return parts;
     }
 
     static LogParts create(

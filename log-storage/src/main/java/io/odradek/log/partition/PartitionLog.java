@@ -752,15 +752,6 @@ public final class PartitionLog {
         }
     }
 
-    /** The same for a log that was only opened; it keeps no file, for recovery has synced the records. */
-    public void releaseHandlesOfOpening() throws LogException {
-        try {
-            segments.closeHandles();
-        } catch (IOException e) {
-            throw parts.health.failed(e, "close files of");
-        }
-    }
-
     /**
      * Ends the use of this log. A clean close makes everything durable first, so that the next open
      * need not read it; when that fails it throws, and the shutdown was not clean.

@@ -25,11 +25,11 @@ public final class AbortedIndex {
     }
 
     static AbortedIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
-        return new AbortedIndex(EntryFile.fresh(disk, path(directory, baseOffset, suffix), ENTRY_BYTES));
+        return new AbortedIndex(EntryFile.fresh(disk, () -> path(directory, baseOffset, suffix), ENTRY_BYTES));
     }
 
     static AbortedIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
-        return new AbortedIndex(EntryFile.existing(disk, path(directory, baseOffset, ""), ENTRY_BYTES));
+        return new AbortedIndex(EntryFile.existing(disk, () -> path(directory, baseOffset, ""), ENTRY_BYTES));
     }
 
     private static Path path(Path directory, long baseOffset, String suffix) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,10 @@ final class EntryFile {
     private static final int PAGE_ENTRIES = 256;
 
     private final Disk disk;
-    private final Path path;
+
+    /** Asked when the file is opened: paths that are kept would be a tenth of what a log at rest takes. */
+    private final Supplier<Path> path;
+
     private final int entryBytes;
     private @Nullable SharedFile file;
     private int written;
@@ -31,7 +35,7 @@ final class EntryFile {
     private int pageFirst;
 
     /** {@code written} entries are in the file already. */
-    private EntryFile(Disk disk, Path path, int entryBytes, int written) {
+    private EntryFile(Disk disk, Supplier<Path> path, int entryBytes, int written) {
         this.disk = disk;
         this.path = path;
         this.entryBytes = entryBytes;
@@ -39,17 +43,17 @@ final class EntryFile {
     }
 
     /** For a new segment; the file appears with the first {@link #writeTail}. */
-    static EntryFile fresh(Disk disk, Path path, int entryBytes) {
+    static EntryFile fresh(Disk disk, Supplier<Path> path, int entryBytes) {
         return new EntryFile(disk, path, entryBytes, 0);
     }
 
     /**
      * Whatever the file holds: a missing file has no entries, a torn entry at the end is left out.
      */
-    static EntryFile existing(Disk disk, Path path, int entryBytes) throws IOException {
+    static EntryFile existing(Disk disk, Supplier<Path> path, int entryBytes) throws IOException {
         EntryFile entries = new EntryFile(disk, path, entryBytes, 0);
         try {
-            SharedFile shared = new SharedFile(disk.open(path, Disk.Mode.READ_WRITE));
+            SharedFile shared = new SharedFile(disk.open(path.get(), Disk.Mode.READ_WRITE));
             entries.file = shared;
             entries.written = (int) (shared.file().size() / entryBytes);
         } catch (NoSuchFileException missing) {
@@ -62,7 +66,7 @@ final class EntryFile {
     }
 
     Path path() {
-        return path;
+        return path.get();
     }
 
     int count() {
@@ -161,7 +165,7 @@ final class EntryFile {
         DiskFile source = open().file();
         while (fresh.hasRemaining()) {
             if (source.read(fresh, (long) first * entryBytes + fresh.position()) < 0) {
-                throw new EOFException(path + " ends before its entry " + entry);
+                throw new EOFException(path() + " ends before its entry " + entry);
             }
         }
         fresh.flip();
@@ -193,7 +197,7 @@ final class EntryFile {
     SharedFile open() throws IOException {
         SharedFile shared = file;
         if (shared == null) {
-            shared = new SharedFile(disk.open(path, Disk.Mode.CREATE));
+            shared = new SharedFile(disk.open(path(), Disk.Mode.CREATE));
             file = shared;
         }
         return shared;

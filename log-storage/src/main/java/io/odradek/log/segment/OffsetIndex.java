@@ -4,6 +4,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.Invariants;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * The sparse {@code .index}: pairs of (last offset of a batch relative to the segment's base, byte
@@ -22,12 +23,12 @@ final class OffsetIndex {
     }
 
     static OffsetIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
-        Path path = SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX + suffix);
+        Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX + suffix);
         return new OffsetIndex(baseOffset, EntryFile.fresh(disk, path, ENTRY_BYTES));
     }
 
     static OffsetIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
-        Path path = SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX);
+        Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX);
         return new OffsetIndex(baseOffset, EntryFile.existing(disk, path, ENTRY_BYTES));
     }
 

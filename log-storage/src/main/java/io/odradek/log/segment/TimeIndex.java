@@ -3,6 +3,7 @@ package io.odradek.log.segment;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * The sparse {@code .timeindex}: pairs of (largest timestamp so far, last offset of the batch that
@@ -24,12 +25,12 @@ final class TimeIndex {
     }
 
     static TimeIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
-        Path path = SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX + suffix);
+        Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX + suffix);
         return new TimeIndex(baseOffset, EntryFile.fresh(disk, path, ENTRY_BYTES));
     }
 
     static TimeIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
-        Path path = SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX);
+        Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX);
         TimeIndex index = new TimeIndex(baseOffset, EntryFile.existing(disk, path, ENTRY_BYTES));
         try {
             index.loadLast();

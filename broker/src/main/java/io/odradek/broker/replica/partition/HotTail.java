@@ -13,7 +13,7 @@ final class HotTail {
     private record Step(long offset, long written) {}
 
     private final RecentWrites writes;
-    private final ArrayDeque<Step> steps = new ArrayDeque<>();
+    private final ArrayDeque<Step> steps = new ArrayDeque<>(1);
     private long bytesInStep;
 
     HotTail(RecentWrites writes) {

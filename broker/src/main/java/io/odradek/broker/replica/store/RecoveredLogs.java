@@ -82,20 +82,8 @@ public final class RecoveredLogs {
         long watermark = directory.watermark(at);
         return CompletableFuture.supplyAsync(
                 () -> new Recovered(
-                        topicId, atRest(partitions.open(directory, at, topicId, LogConfig.DEFAULT, info, watermark))),
+                        topicId, partitions.open(directory, at, topicId, LogConfig.DEFAULT, info, watermark)),
                 io);
-    }
-
-    /** There may be more logs than a process may have files. */
-    private static OpenedLog atRest(OpenedLog result) {
-        if (result instanceof OpenedLog.Ready(PartitionLog opened, long _)) {
-            try {
-                opened.releaseHandlesOfOpening();
-            } catch (LogException e) {
-                return new OpenedLog.Failed(e);
-            }
-        }
-        return result;
     }
 
     /** Whether the start has opened it. */
