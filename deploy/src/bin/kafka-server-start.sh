@@ -30,6 +30,10 @@ java=$(find_java) || exit 1
 speak_english
 find_logs node
 
+# The serial collector stops a node for seconds when it has more than a gigabyte to go through.
+large_heap='-Xmx(([2-9]|[1-9][0-9]+)[gG]|([2-9][0-9]{3}|[1-9][0-9]{4,})[mM])( |$)'
+if [ -n "$collector" ] && [[ ${KAFKA_HEAP_OPTS:-} =~ $large_heap ]]; then collector='-XX:+UseG1GC -XX:MaxGCPauseMillis=20'; fi
+
 # Serial collection and small objects: a node's data lives outside the heap, and little is allocated per request. Classes get the room
 # they need at once: growing it step by step costs a full collection each.
 # Method handles for the few reflective calls, most of them Log4j's, would be compiled at every start.
