@@ -35,7 +35,10 @@ final class HeldLines implements ILoggerFactory {
             String text,
             @Nullable Throwable thrown) {
         void writeTo(ILoggerFactory log) {
-            Logger real = log.getLogger(logger);
+            writeTo(log.getLogger(logger));
+        }
+
+        void writeTo(Logger real) {
             if (real instanceof LocationAwareLogger aware) {
                 aware.log(null, CALLED, level.toInt(), text, null, thrown);
             } else {
@@ -155,7 +158,13 @@ final class HeldLines implements ILoggerFactory {
                 String pattern,
                 Object @Nullable [] arguments,
                 @Nullable Throwable thrown) {
-            say(new Line(name, level, MessageFormatter.basicArrayFormat(pattern, arguments), thrown));
+            var line = new Line(name, level, MessageFormatter.basicArrayFormat(pattern, arguments), thrown);
+            @Nullable Logger known = real;
+            if (known == null) {
+                say(line);
+            } else {
+                line.writeTo(known);
+            }
         }
     }
 }
