@@ -175,6 +175,9 @@ final class Election {
             int term = grant ? request.term() : state.term;
             state.send(from, VoteResponse.toPreVote(term, grant));
             seeking.welcomeStranger(from, request);
+            if (grant) {
+                giveWay(from);
+            }
             return;
         }
         if (request.term() > state.term) {
@@ -205,6 +208,14 @@ final class Election {
         boolean anew = state.disowned && request.lastIndex() == 0;
         return (Voter.sameDirectory(asked, state.directory) && !lacks && !anew)
                 || state.has(Flaw.VOTES_WITH_ANY_DIRECTORY);
+    }
+
+    /** Two whose pre-votes cross would each get the other's, and then split the vote: the lower id gives its round up. */
+    private void giveWay(int rival) {
+        if (state.role == Role.PRE_CANDIDATE && rival > state.self) {
+            granted.remove(state.self);
+            denied.add(state.self);
+        }
     }
 
     /**

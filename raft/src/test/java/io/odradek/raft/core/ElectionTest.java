@@ -43,6 +43,27 @@ final class ElectionTest {
     }
 
     @Test
+    void ofTwoWhosePreVotesCrossTheLowerIdVotesForTheOther() {
+        CoreHarness node = new CoreHarness(3, TERM);
+        node.timeOut();
+        node.receive(2, preVote(TERM + 1, 0, 0));
+        node.receive(2, VoteResponse.toPreVote(TERM + 1, true));
+        assertEquals(TERM, node.core.term());
+        node.receive(2, vote(TERM + 1, 0, 0));
+        assertEquals(VoteResponse.toVote(TERM + 1, true), node.onlySend().message());
+    }
+
+    @Test
+    void whoGaveWayCampaignsInItsNextRound() {
+        CoreHarness node = new CoreHarness(3, TERM);
+        node.timeOut();
+        node.receive(2, preVote(TERM + 1, 0, 0));
+        node.timeOut();
+        node.receive(3, VoteResponse.toPreVote(TERM + 1, true));
+        assertEquals(Role.CANDIDATE, node.core.role());
+    }
+
+    @Test
     void voteLeavesOnlyAfterItIsOnTheDisk() {
         CoreHarness node = new CoreHarness(3, TERM);
         node.receive(2, vote(TERM + 1, 0, 0));
