@@ -358,7 +358,8 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
                 pause(key, from, ErrorCode.CORRUPT_MESSAGE);
                 return;
             }
-            if (shard.durability() == Durability.PAGE_CACHE) {
+            // One that is behind may get its next portion only for this word, and must not be as slow as its flushes.
+            if (shard.durability() == Durability.PAGE_CACHE || partition.log().logEndOffset() < data.highWatermark()) {
                 progress(key);
             }
         }
