@@ -11,10 +11,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -37,22 +35,18 @@ final class FetchSession implements FetchWatch.Subscriber {
 
     private static final int WAIT_MS_MAX = 100_000;
 
-    /**
-     * A follower's knowledge of what is committed may be so much older than that of its records.
-     */
-    private static final long LOOK_BACK_NANOS = 500_000_000;
-
     private final int id;
     private final FetchSessions home;
-    private final boolean follower;
     private final boolean byTopicId;
     private final boolean readsCommitted;
     private final RequestContext founder;
     private final SessionPartitions partitions;
     private final ReadyPartitions ready = new ReadyPartitions();
     private final List<SessionPartition> changed = new ArrayList<>();
-    private final Set<SessionPartition> trailing = new LinkedHashSet<>();
-    private final @Nullable Laggards laggards;
+
+    /** Null in a consumer's session. */
+    private final @Nullable FollowerStream stream;
+
     private final ArrayDeque<FetchCall> parked = new ArrayDeque<>();
     private final ArrayDeque<FetchCall> arrived = new ArrayDeque<>();
     private boolean looking;
@@ -61,7 +55,6 @@ final class FetchSession implements FetchWatch.Subscriber {
     private int nextEpoch = 1;
     private boolean offsetsDue;
     private long lastUsedNanos;
-    private long lookedBackNanos;
 
     /**
      * @param id 0 for a session that ends with its one request
@@ -69,14 +62,12 @@ final class FetchSession implements FetchWatch.Subscriber {
     FetchSession(int id, FetchSessions home, FetchCall first) {
         this.id = id;
         this.home = home;
-        this.follower = first.follower() >= 0;
         this.byTopicId = first.byTopicId();
         this.readsCommitted = first.readsCommitted();
         this.founder = first.context();
-        this.partitions = new SessionPartitions(this, home, first);
         this.lastUsedNanos = home.shard().nanoTime();
-        this.lookedBackNanos = lastUsedNanos;
-        this.laggards = follower ? new Laggards(ready, lastUsedNanos) : null;
+        this.stream = first.follower() >= 0 ? new FollowerStream(ready, lastUsedNanos) : null;
+        this.partitions = new SessionPartitions(this, home, first);
     }
 
     int id() {
@@ -84,7 +75,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     }
 
     boolean isFollower() {
-        return follower;
+        return stream != null;
     }
 
     long lastUsedNanos() {
@@ -119,13 +110,13 @@ final class FetchSession implements FetchWatch.Subscriber {
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
     private boolean isFounder(RequestContext context) {
         return context.principal().equals(founder.principal())
-                && (follower || context.judgedBy() == founder.judgedBy());
+                && (isFollower() || context.judgedBy() == founder.judgedBy());
     }
 
     /** Whether a request still waits that may not have what it was let in for: the next is judged anew. */
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
     private boolean isOutdated(RequestContext context) {
-        return !follower
+        return !isFollower()
                 && context.judgedBy() != null
                 && context.judgedBy() != home.image().access().acls();
     }
@@ -151,8 +142,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         apply(call);
         parked.add(call);
         long wait = TimeUnit.MILLISECONDS.toNanos(Math.min(call.request().maxWaitMs(), WAIT_MS_MAX));
-        boolean settled = trailing.isEmpty() && (laggards == null || laggards.isEmpty());
-        call.startTimer(shard(), settled ? wait : Math.min(wait, LOOK_BACK_NANOS), this::pump);
+        call.startTimer(shard(), stream == null ? wait : stream.patience(wait), this::pump);
         pump();
     }
 
@@ -180,10 +170,10 @@ final class FetchSession implements FetchWatch.Subscriber {
         Map<Integer, List<Runnable>> progress = new HashMap<>();
         for (FetchRequest.FetchTopic topic : call.request().topics()) {
             for (FetchRequest.FetchPartition told : topic.partitions()) {
-                if (laggards != null && told.partitionMaxBytes() <= 0) {
+                if (stream != null && told.partitionMaxBytes() <= 0) {
                     @Nullable SessionPartition known = partitions.get(topic.topic(), topic.topicId(), told.partition());
                     if (known != null) {
-                        laggards.progress(known, told.fetchOffset());
+                        stream.progress(known, told.fetchOffset());
                     }
                     tell(
                             known,
@@ -273,8 +263,8 @@ final class FetchSession implements FetchWatch.Subscriber {
                 answer(parked.remove(), null);
                 continue;
             }
-            if (head.expired || lastUsedNanos - lookedBackNanos > LOOK_BACK_NANOS) {
-                lookBack();
+            if (stream != null && (head.expired || stream.isLookBackDue(lastUsedNanos))) {
+                stream.lookBack(lastUsedNanos);
             }
             if (ready.isEmpty()) {
                 if (!head.expired && !offsetsDue) {
@@ -284,29 +274,6 @@ final class FetchSession implements FetchWatch.Subscriber {
             } else if (!look(head)) {
                 return;
             }
-        }
-    }
-
-    /**
-     * What is committed comes with records. Of the last ones nothing would say that they are: so
-     * these partitions are looked at again now and then, until it is told.
-     */
-    private void lookBack() {
-        lookedBackNanos = lastUsedNanos;
-        for (SessionPartition partition : trailing) {
-            if (partition.trails()) {
-                ready.add(partition);
-            }
-        }
-        trailing.clear();
-        if (laggards != null) {
-            laggards.releaseAll();
-        }
-    }
-
-    private void trail(SessionPartition partition) {
-        if (isFollower() && partition.trails()) {
-            trailing.add(partition);
         }
     }
 
@@ -394,7 +361,9 @@ final class FetchSession implements FetchWatch.Subscriber {
             if (read.error() == ErrorCode.NONE) {
                 learn(partition, read.leaderEpoch(), read.highWatermark(), read.logStartOffset());
                 partition.stable(read.lastStableOffset());
-                trail(partition);
+                if (stream != null) {
+                    stream.looked(partition);
+                }
             }
             decisive |= read.decisive();
             if (read.slice() != null && bytes > 0 && bytes + (long) read.sizeInBytes() > head.bytesMax()) {
@@ -473,12 +442,11 @@ final class FetchSession implements FetchWatch.Subscriber {
             answer.records(partition, read, read.slice());
             partition.told();
             partition.sent(read);
-            trail(partition);
             // A follower is sent each record once; a consumer until it names a later position.
-            if (laggards == null) {
+            if (stream == null) {
                 ready.add(partition);
             } else {
-                laggards.sent(partition, read, shard().nanoTime());
+                stream.sent(partition, read, shard().nanoTime());
             }
         }
     }
@@ -496,7 +464,9 @@ final class FetchSession implements FetchWatch.Subscriber {
             answerNothing(arrived.remove());
         }
         partitions.forgetAll();
-        trailing.clear();
+        if (stream != null) {
+            stream.forgetAll();
+        }
     }
 
     private void answerNothing(FetchCall call) {

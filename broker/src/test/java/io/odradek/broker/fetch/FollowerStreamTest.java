@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-final class LaggardsTest {
+final class FollowerStreamTest {
     private static final long SECOND = 1_000_000_000;
     private static final long WATERMARK = 100;
 
     private final ReadyPartitions ready = new ReadyPartitions();
-    private final Laggards laggards = new Laggards(ready, 0);
+    private final FollowerStream stream = new FollowerStream(ready, 0);
     private final SessionPartition old = partition(0);
     private final SessionPartition live = partition(1);
 
@@ -26,7 +26,7 @@ final class LaggardsTest {
         partition.start(FetchWatch.Order.Kind.FOLLOWER_STREAM, until, 0, -1, -1, 1);
         var read = new PartitionRead(
                 ErrorCode.NONE, WATERMARK, 0, null, null, until, more, false, 1, 0, -1, -1, List.of());
-        laggards.sent(partition, read, nowNanos);
+        stream.sent(partition, read, nowNanos);
         return ready.takeAll();
     }
 
@@ -41,9 +41,9 @@ final class LaggardsTest {
     void whileProducersWaitTheNextFollowsWhenAllOfTheLastIsThere() {
         send(live, WATERMARK + 1, false, 0);
         assertEquals(List.of(), send(old, 10, true, 1));
-        laggards.progress(old, 9);
+        stream.progress(old, 9);
         assertEquals(List.of(), ready.takeAll());
-        laggards.progress(old, 10);
+        stream.progress(old, 10);
         assertEquals(List.of(old), ready.takeAll());
     }
 
