@@ -69,9 +69,7 @@ final class LogRecovery {
     static LogParts open(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws IOException {
-        LogParts parts = new LogRecovery(disk, directory, config, info, journal, nowMs).runOrAbandon();
-        parts.segments.closeHandles();
-        return parts;
+        return new LogRecovery(disk, directory, config, info, journal, nowMs).runOrAbandon();
     }
 
     static LogParts create(
@@ -90,7 +88,11 @@ final class LogRecovery {
 
     private LogParts runOrAbandon() throws IOException {
         try {
-            return run();
+            LogParts opened = run();
+            if (newOwner == null) {
+                opened.segments.closeHandles();
+            }
+            return opened;
         } catch (IOException | RuntimeException e) {
             abandon(e);
             throw e;
