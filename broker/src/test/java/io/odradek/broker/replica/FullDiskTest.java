@@ -1,14 +1,7 @@
 package io.odradek.broker.replica;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.log.batch.BatchBuilder;
-import io.odradek.wire.codec.ByteRecords;
-import io.odradek.wire.message.ProduceRequest;
-import io.odradek.wire.message.ProduceResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,24 +46,6 @@ class FullDiskTest {
                 .orElse(-1L);
     }
 
-    private static void produce(WireClient client, UUID topic) throws Exception {
-        BatchBuilder batch = new BatchBuilder();
-        batch.add(1000, null, ByteBuffer.wrap(new byte[10]));
-        var answer = client.call(
-                new ProduceRequest(
-                        null,
-                        (short) 1,
-                        5000,
-                        List.of(new ProduceRequest.TopicProduceData(
-                                "",
-                                topic,
-                                List.of(new ProduceRequest.PartitionProduceData(0, new ByteRecords(batch.build())))))),
-                13,
-                ProduceResponse.class);
-        assertEquals(
-                0, answer.responses().getFirst().partitionResponses().getFirst().errorCode());
-    }
-
     @Test
     void aFollowerGoesOnOnceThereIsRoom() throws Exception {
         started = new TestCluster(directory, 2, Durability.SYNC);
@@ -79,7 +54,7 @@ class FullDiskTest {
         FillingDisk filled = started.broker(2).disk();
         filled.full(true);
         try (WireClient client = new WireClient(started.broker(1).port())) {
-            produce(client, topic);
+            client.write(topic, 0);
         }
         Eventually.holds(() -> filled.refused() > 0, () -> "broker 2 never tried to write");
         filled.full(false);

@@ -1,16 +1,9 @@
 package io.odradek.broker.replica;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.odradek.log.batch.BatchBuilder;
-import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchRequest.FetchTopic;
 import io.odradek.wire.message.FetchResponse;
-import io.odradek.wire.message.ProduceRequest;
-import io.odradek.wire.message.ProduceResponse;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -18,25 +11,8 @@ import java.util.UUID;
 /** Speaks to broker 1 in the name of broker 2, and writes there. */
 record PlayedFollower(TestCluster cluster, UUID topic) {
     void write(int partition) throws Exception {
-        BatchBuilder batch = new BatchBuilder();
-        batch.add(1000, null, ByteBuffer.allocate(10));
-        ProduceRequest request = new ProduceRequest(
-                null,
-                (short) 1,
-                5000,
-                List.of(new ProduceRequest.TopicProduceData(
-                        "",
-                        topic,
-                        List.of(new ProduceRequest.PartitionProduceData(partition, new ByteRecords(batch.build()))))));
         try (WireClient client = new WireClient(cluster.broker(1).port())) {
-            assertEquals(
-                    0,
-                    client.call(request, 13, ProduceResponse.class)
-                            .responses()
-                            .getFirst()
-                            .partitionResponses()
-                            .getFirst()
-                            .errorCode());
+            client.write(topic, partition);
         }
     }
 

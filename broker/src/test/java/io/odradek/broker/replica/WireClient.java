@@ -1,16 +1,24 @@
 package io.odradek.broker.replica;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.message.ProduceRequest;
+import io.odradek.wire.message.ProduceResponse;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
 
 /** A client of one connection that writes and reads frames, one thread. */
 final class WireClient implements AutoCloseable {
@@ -44,6 +52,18 @@ final class WireClient implements AutoCloseable {
     <R extends Response> R call(Request request, int version, Class<R> type) throws IOException {
         send(request, version);
         return type.cast(receive(request.apiKey(), version));
+    }
+
+    /** Has the leader take one small record. */
+    void write(UUID topic, int partition) throws IOException {
+        BatchBuilder batch = new BatchBuilder();
+        batch.add(1000, null, ByteBuffer.allocate(10));
+        var records = new ProduceRequest.PartitionProduceData(partition, new ByteRecords(batch.build()));
+        var request = new ProduceRequest(
+                null, (short) 1, 5000, List.of(new ProduceRequest.TopicProduceData("", topic, List.of(records))));
+        ProduceResponse answer = call(request, 13, ProduceResponse.class);
+        assertEquals(
+                0, answer.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     @Override

@@ -137,8 +137,6 @@ final class ChangeSet {
     }
 
     private static @Nullable PartitionImage at(@Nullable TopicImage topic, int index) {
-        return topic == null || index >= topic.partitions().size()
-                ? null
-                : topic.partitions().get(index);
+        return topic == null ? null : topic.partition(index);
     }
 }

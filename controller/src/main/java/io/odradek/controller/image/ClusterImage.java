@@ -52,9 +52,7 @@ public record ClusterImage(
 
     public Optional<PartitionImage> partition(UUID topicId, int partition) {
         @Nullable TopicImage topic = topics.get(topicId);
-        return topic == null || partition < 0 || partition >= topic.partitions().size()
-                ? Optional.empty()
-                : Optional.of(topic.partitions().get(partition));
+        return topic == null ? Optional.empty() : Optional.ofNullable(topic.partition(partition));
     }
 
     /** The dynamic configs of {@code resource}; empty when none are set. */

@@ -323,6 +323,11 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         tail.grew(from, bytes);
         replica.logChanged(shard.now());
         settle();
+        flushWithTurn();
+    }
+
+    /** Where answers wait for the disk, what a turn has appended is flushed at its end. */
+    private void flushWithTurn() {
         if (shard.durability() == Durability.SYNC) {
             shard.turn().queueFlush(this);
         }
@@ -474,9 +479,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         traffic.copied(batches.remaining());
         tail.grew(endBefore, batches.remaining());
         replica.logChanged(shard.now());
-        if (shard.durability() == Durability.SYNC) {
-            shard.turn().queueFlush(this);
-        }
+        flushWithTurn();
         return true;
     }
 
