@@ -74,6 +74,22 @@
           <argLine>${surefire.jvm.args} -XX:TieredStopAtLevel=1</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration><excludedGroups>side-by-side</excludedGroups></configuration>
+          </execution>
+          <execution>
+            <!-- A test of whole clusters waits for half of its time. -->
+            <id>side-by-side</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <groups>side-by-side</groups>
+              <forkCount>2</forkCount>
+              <systemPropertyVariables><it.fork>${surefire.forkNumber}</it.fork></systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

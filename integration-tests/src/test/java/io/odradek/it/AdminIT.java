@@ -51,6 +51,7 @@ import org.junit.jupiter.api.function.Executable;
 /** What Apache's AdminClient asks of a cluster. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class AdminIT {
     private static final Duration SOON = Duration.ofSeconds(15);
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kafka-balance.sh} through the life of one skewed cluster, while a producer writes. */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class BalanceIT {
     private static final int PARTITIONS = 30;
     private static final Duration SOON = Duration.ofSeconds(90);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which garbage collector {@code kafka-server-start.sh} gives a node. */
+@SideBySide
 final class CollectorIT {
     @ParameterizedTest
     @CsvSource({

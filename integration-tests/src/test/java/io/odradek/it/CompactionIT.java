@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A compacted topic keeps the last value of every key, whatever happens to its brokers. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class CompactionIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SEGMENT = 1 << 20;

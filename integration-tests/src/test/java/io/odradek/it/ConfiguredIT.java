@@ -43,6 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class ConfiguredIT {
     private static final ConfigResource ALL = new ConfigResource(ConfigResource.Type.BROKER, "");
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class ConnectIT {
     private static final List<String> LINKED = List.of("bin", "libs");
     private static final Duration PATIENCE = Duration.ofSeconds(60);

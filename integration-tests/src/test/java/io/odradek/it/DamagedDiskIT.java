@@ -39,6 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class DamagedDiskIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int RECORDS = 3_000;

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.function.Executable;
 /** Apache's clients hand out delegation tokens and log in by them, at whichever broker (KIP-48). */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class DelegationTokensIT {
     private static final String TOPIC = "wool";
     private static final KafkaPrincipal OTTO = new KafkaPrincipal("User", "otto");

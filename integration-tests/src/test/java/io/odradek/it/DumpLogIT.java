@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code kafka-dump-log.sh} on the files of a node that runs. */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class DumpLogIT {
 
     @Test

@@ -70,6 +70,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class EveryVersionIT {
     private static final String TOPIC = "versions";
     private static final String MARKED = "marked";

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * has all records: the others never cut their logs back to what it has then.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class ExchangedDisksIT {
     private static final String TOPIC = "kept";
     private static final int PARTITIONS = 4;

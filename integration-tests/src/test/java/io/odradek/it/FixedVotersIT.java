@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * not make a majority, and no operator is needed for the blank one to count again.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class FixedVotersIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final long LEADERLESS_MS = 6_000;

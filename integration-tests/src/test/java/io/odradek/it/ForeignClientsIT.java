@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Clients nobody of us wrote, as Debian packages them: kcat (librdkafka) and kafka-python. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class ForeignClientsIT {
     private static final String PYTHON_ROUND_TRIP = """
             import sys

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class ForgottenProducersIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Path KCAT = Path.of("/usr/bin/kcat");

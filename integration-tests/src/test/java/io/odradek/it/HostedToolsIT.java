@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The tools that run inside a node, as its configuration asks for them. */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class HostedToolsIT {
     @Test
     void brokersBalanceByThemselvesAndOpenNoConsoleToStrangers() throws Exception {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The scripts find their distribution, whatever its folder is called and however one gets there.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class InstalledAnywhereIT {
     private static final String ID = "[A-Za-z0-9_-]{22}\n";
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes and commands log as a file says that somebody wrote for Apache Kafka. */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class LogConfigurationIT {
     private static final String OPTIONS = "KAFKA_LOG4J_OPTS";
 

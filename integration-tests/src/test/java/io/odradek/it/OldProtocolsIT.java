@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class OldProtocolsIT {
     private static final List<String> OLD_CODECS = List.of("none", "gzip", "snappy", "lz4");
     private static final List<String> READERS = List.of("0.9.0.1", "0.10.2.2");

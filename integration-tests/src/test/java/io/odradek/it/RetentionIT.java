@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Old records go, on every replica, by size and by age, and nothing else does. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class RetentionIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final int SEGMENT = 1 << 20;

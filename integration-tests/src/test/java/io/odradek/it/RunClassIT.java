@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code kafka-run-class.sh} with the names of classes that tutorials have, and with others. */
+@SideBySide
 final class RunClassIT {
 
     /** Somebody's own program. */

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * while a client writes. Then nobody passes for a node that he is not.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class SecuringIT {
     private static final String TOPIC = "load";
     private static final int PARTITIONS = 3;

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class StreamsIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaStreams", "kafka-streams/target/libs"));
     private static final String APP = "streams-wordcount-";

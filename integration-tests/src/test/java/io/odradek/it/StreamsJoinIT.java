@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that holds the other's standby goes on when that one is killed. In a classic group, and in a streams group.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class StreamsJoinIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaStreams", "kafka-streams/target/libs"));
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Everything encrypted but the controllers: brokers by their certificates, clients by theirs or by a password. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class TlsIT {
     private static final String TOPIC = "sealed";
     private static final int LARGE = 600_000;

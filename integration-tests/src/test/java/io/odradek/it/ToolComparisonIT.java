@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tool-situations.txt} says so beside each. Two processes in all: {@link ToolRunner}.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class ToolComparisonIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
     private static final Path RESOURCES = Path.of("src/test/resources");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The manual way of the README, script by script, with the output Apache's documentation shows. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class ToolsIT {
     private static final Pattern UUID = Pattern.compile("[A-Za-z0-9_-]{22}");
 

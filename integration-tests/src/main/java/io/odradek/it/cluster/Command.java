@@ -67,7 +67,7 @@ public final class Command {
         line.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         String classes = String.join(":", classPath);
         if (classPath.stream().allMatch(part -> part.endsWith(".jar") || part.endsWith("/*"))) {
-            Path archive = Path.of("target/classes-%08x.jsa".formatted(classes.hashCode()));
+            Path archive = Path.of("target/classes-%08x-%d.jsa".formatted(classes.hashCode(), Fork.INDEX));
             line.addAll(List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive.toAbsolutePath()));
             line.addAll(List.of("-Xlog:disable", "-Xlog:all=error:stderr"));
         }

@@ -21,7 +21,8 @@ public final class Ports {
 
     public static synchronized int free() {
         for (int attempt = 0; attempt < 1_000; attempt++) {
-            int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
+            int port = ThreadLocalRandom.current().nextInt(LOWEST / Fork.COUNT, HIGHEST / Fork.COUNT) * Fork.COUNT
+                    + Fork.INDEX;
             if (isFree(port) && given.add(port)) {
                 return port;
             }

@@ -4,6 +4,7 @@ import static io.odradek.it.mirror.VerifyMirrorIT.assertSays;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.Mirror;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two of our clusters mirror each other by the shipped configuration, saved as Notepad does. */
 @ExtendWith(LogTails.class)
+@SideBySide
 class MirrorMakerIT {
     @Test
     void recordsSettingsAclsAndPositionsArriveUnderTheSourcesName() throws Exception {

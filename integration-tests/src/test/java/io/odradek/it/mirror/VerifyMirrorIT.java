@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Two clusters that were written alike, at other offsets, but for what is planted. */
 @ExtendWith(LogTails.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SideBySide
 class VerifyMirrorIT {
     private static final long TIME = System.currentTimeMillis();
 

@@ -3,6 +3,7 @@ package io.odradek.it.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class PromisesIT {
     private static final Path LISTS = Releases.HOME;
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";

@@ -3,6 +3,7 @@ package io.odradek.it.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * distribution under test writes its own first.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class StoredDataIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

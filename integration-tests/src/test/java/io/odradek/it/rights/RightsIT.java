@@ -5,6 +5,7 @@ import static org.apache.kafka.common.resource.ResourceType.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
@@ -59,6 +60,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code -Drights.record}.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class RightsIT {
     private static final Path EXPECTED = Path.of("src/test/resources/rights/apache-kafka.txt");
     private static final Pattern TOLD =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Background;
 import io.odradek.it.cluster.ClusterSpec;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Whole clusters, in and out. Those of Apache Kafka 4.4.0 need {@code -Dit.import=true} and its jars. */
+@SideBySide
 final class ImportIT {
 
     @Test
