@@ -218,7 +218,6 @@ final class ConfiguredIT {
         }
         restartAll();
         awaitService("unusable");
-        String log = Files.readString(cluster.node(2).logFile());
-        assertTrue(log.contains("log.retention.huors (did you mean log.retention.hours?)"), log);
+        cluster.node(2).awaitLog("log.retention.huors (did you mean log.retention.hours?)");
     }
 }

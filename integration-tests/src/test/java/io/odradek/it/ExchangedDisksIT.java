@@ -112,7 +112,7 @@ final class ExchangedDisksIT {
         awaitLeaders("nobody to lead", List.of());
         String why = tools.topics("--describe", "--topic", TOPIC).err();
         assertTrue(why.contains("broker 1 had all records is not there"), why);
-        assertTrue(Files.readString(one.logFile()).contains("came without its log directory"));
+        one.awaitLog("came without its log directory");
 
         one.stop(SOON);
         awaitLeaders("nobody to lead, still", List.of());

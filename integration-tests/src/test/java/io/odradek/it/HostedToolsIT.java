@@ -1,7 +1,6 @@
 package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
@@ -10,7 +9,6 @@ import io.odradek.it.cluster.ProcessCluster;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -45,8 +43,7 @@ final class HostedToolsIT {
                     () -> Collections.frequency(cluster.leaders("wool").values(), 2) >= 5);
 
             assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), console).close());
-            String log = Files.readString(cluster.node(1).logFile());
-            assertTrue(log.contains("it would be open to strangers"), log);
+            cluster.node(1).awaitLog("it would be open to strangers");
         }
     }
 }

@@ -83,8 +83,7 @@ final class InstalledAnywhereIT {
                 """);
         try (var cluster =
                 ProcessCluster.start(ClusterSpec.combined("installed-anywhere", 1), new Distribution(home))) {
-            String log = Files.readString(cluster.node(1).logFile());
-            assertTrue(log.contains("in yaml: Node 1 runs"), log);
+            cluster.node(1).awaitLog("in yaml: Node 1 runs");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -41,8 +43,7 @@ final class LogConfigurationIT {
                         """);
         String options = "-Dlog4j.configuration=file:" + file;
         try (var cluster = ProcessCluster.start(logging("log4j-1", options))) {
-            String log = Files.readString(cluster.node(1).logFile());
-            assertTrue(log.contains("as of old: Node 1 runs"), log);
+            cluster.node(1).awaitLog("as of old: Node 1 runs");
             String said = Command.script(
                             cluster.distribution(),
                             "kafka-topics.sh",
@@ -61,14 +62,16 @@ final class LogConfigurationIT {
         Path file = Files.writeString(folder.resolve("log4j2.yaml"), "Configuration: [\n");
         String options = "-Dlog4j2.formatMsgNoLookups=true -Dlog4j2.configurationFile=" + file;
         try (var cluster = ProcessCluster.start(logging("log4j-broken", options))) {
-            String log = Files.readString(cluster.node(1).logFile());
+            String log = cluster.node(1).awaitLog("INFO Node 1 runs");
             List<String> told =
                     log.lines().filter(line -> line.contains(file.toString())).toList();
             assertEquals(1, told.size(), log);
-            assertTrue(log.contains("INFO Node 1 runs"), log);
             assertFalse(log.contains("Exception"), log);
             Path own = cluster.node(1).config().dir().resolve("logs/server.log");
-            assertTrue(Files.readString(own).contains("INFO Node 1 runs"), log);
+            Await.until(
+                    "the same in " + own,
+                    Duration.ofSeconds(30),
+                    () -> Files.readString(own).contains("INFO Node 1 runs"));
         }
     }
 
@@ -76,8 +79,7 @@ final class LogConfigurationIT {
     @Test
     void otherOptionsOfLog4jLeaveTheNodeItsLog() throws IOException {
         try (var cluster = ProcessCluster.start(logging("log4j-option", "-Dlog4j2.formatMsgNoLookups=true"))) {
-            String log = Files.readString(cluster.node(1).logFile());
-            assertTrue(log.contains("INFO Node 1 runs"), log);
+            cluster.node(1).awaitLog("INFO Node 1 runs");
         }
     }
 

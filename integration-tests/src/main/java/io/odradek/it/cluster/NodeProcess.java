@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * the signals. Confined to the test's thread.
  */
 public final class NodeProcess {
+    private static final Duration LOG_DEADLINE = Duration.ofSeconds(30);
     private static final int TAIL_LINES = 60;
 
     private Distribution dist;
@@ -149,6 +151,14 @@ public final class NodeProcess {
         }
         Reaper.forget(p.pid());
         return p.exitValue();
+    }
+
+    /** All that the node printed, once it has this text. A node answers before its first lines are out. */
+    public String awaitLog(String text) {
+        return Await.value(
+                "node " + id() + " logs: " + text,
+                LOG_DEADLINE,
+                () -> Optional.of(Files.readString(logFile())).filter(log -> log.contains(text)));
     }
 
     /** The end of what the node printed. */
