@@ -1,10 +1,14 @@
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * A member of a group, until the standard input ends. Compiled against 0.9.0.1; what changed its signature since is called by
@@ -52,12 +56,21 @@ final class Consume {
                     System.out.println("read " + r.partition() + " " + r.offset() + " " + r.value());
                 }
             }
-            consumer.commitSync();
+            consumer.commitSync(positions(consumer));
         } catch (InvocationTargetException e) {
             e.getCause().printStackTrace();
             System.exit(1);
         }
         consumer.close();
+    }
+
+    /** A commit without arguments would leave out a partition whose leader has just changed, until its position is validated (KIP-320). */
+    private static Map<TopicPartition, OffsetAndMetadata> positions(KafkaConsumer<?, ?> consumer) {
+        Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (TopicPartition partition : consumer.assignment()) {
+            positions.put(partition, new OffsetAndMetadata(consumer.position(partition)));
+        }
+        return positions;
     }
 
     private static Method poll() {
