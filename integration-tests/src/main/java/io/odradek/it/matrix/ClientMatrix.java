@@ -49,6 +49,9 @@ public final class ClientMatrix {
         Path logs = HOME.resolve("target/logs");
         List<Client> ready = ready();
         boolean complete = ready.size() == clients.size();
+        if (!options.rounds() && !options.cross()) {
+            return complete || options.skipMissing();
+        }
         var results = new ArrayList<Result>();
         ready.forEach(client -> results.add(new Result(client)));
         try (var cluster = ProcessCluster.start(spec(), new Distribution(options.dist()))) {

@@ -39,6 +39,7 @@ record Options(
               --at-once N       clients that share a round and its kill (8)
               --no-cross        without the topics that every client reads
               --cross-only      nothing but these topics
+              --install-only    install the clients, and run none
               --no-install      take what is there
               --no-build        take the distribution as it is
               --again           a client that does not get through a step tries once more, and the table says so;
@@ -68,6 +69,10 @@ record Options(
                 case "--only" -> only.add(value(word, words));
                 case "--dist" -> dist = Path.of(value(word, words));
                 case "--at-once" -> atOnce = Integer.parseInt(value(word, words));
+                case "--install-only" -> {
+                    rounds = false;
+                    cross = false;
+                }
                 case "--no-install" -> install = false;
                 case "--again" -> again = true;
                 case "--skip-missing" -> skipMissing = true;
