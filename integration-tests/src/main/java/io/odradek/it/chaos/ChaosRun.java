@@ -12,6 +12,7 @@ import io.odradek.it.chaos.work.Workload;
 import io.odradek.it.cluster.BlockedLoops;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.NodeLog;
 import io.odradek.it.history.History;
 import io.odradek.it.history.HistoryChecker;
 import java.io.IOException;
@@ -42,6 +43,14 @@ final class ChaosRun {
 
     private static final Duration WHOLE = Duration.ofSeconds(90);
 
+    /** For the clients to end, once the cluster is whole; and if it does not get whole. */
+    private static final Duration END = Duration.ofMinutes(8);
+
+    private static final Duration BROKEN_END = Duration.ofMinutes(1);
+
+    /** With less than this a disk counts as full: a node that fails on it may give some back. */
+    private static final long FULL_BYTES = 200_000_000;
+
     /** Starts what is to be broken; keeps its files in {@code folder}. */
     interface Grounds {
         Ground open(Options options, Path folder);
@@ -71,15 +80,23 @@ final class ChaosRun {
             long startNanos = System.nanoTime() - opening;
             say(ground.description());
             ground.lacking().forEach(l -> say("*** WITHOUT: " + l + " ***"));
-            outcome = chaos(ground, startNanos);
             Files.createDirectories(folder);
-            Files.writeString(report, Report.of(outcome));
+            outcome = chaos(ground, startNanos);
             if (!outcome.good()) {
                 ground.preserve();
             }
         }
         System.out.print("\n" + Report.summary(outcome));
-        System.out.println("report: " + report + "\nagain: " + command());
+        if (!outcome.deaths().isEmpty()) {
+            outcome.logs().forEach(log -> NodeLog.errors(Path.of(log)).forEach(System.out::println));
+        }
+        try {
+            Files.writeString(report, Report.of(outcome));
+            System.out.println("report: " + report);
+        } catch (IOException e) {
+            System.out.println("no report: " + e.getMessage());
+        }
+        System.out.println("again: " + command());
         return outcome;
     }
 
@@ -105,7 +122,7 @@ final class ChaosRun {
         return spec;
     }
 
-    private Outcome chaos(Ground ground, long startNanos) throws ExecutionException, InterruptedException {
+    private Outcome chaos(Ground ground, long startNanos) throws IOException, ExecutionException, InterruptedException {
         long start = System.nanoTime();
         var unfinished = new ArrayList<String>();
         try (Workload workload = Workload.start(ground, options.seed);
@@ -123,10 +140,16 @@ final class ChaosRun {
             unfinished.addAll(new Silences(workload.mixedSizes(), MixedSizes.TOPIC)
                     .standStills(nemesis.faults(), startNanos, begin, System.nanoTime()));
             say("all is mended");
-            if (!watcher.awaitWhole(WHOLE)) {
+            boolean whole = watcher.awaitWhole(WHOLE);
+            if (!whole) {
                 unfinished.add("not every replica in sync within %d s of the last fault".formatted(WHOLE.toSeconds()));
             }
-            workload.finish();
+            long free = Files.getFileStore(folder).getUsableSpace();
+            if (!whole && free < FULL_BYTES) {
+                unfinished.add("the disk of %s is full: %d MB are free".formatted(folder, free / 1_000_000));
+            }
+            workload.finish(whole ? END : BROKEN_END);
+            nemesis.countTheDead();
             unfinished.addAll(workload.recorder().troubles());
             say("checking the history");
             History history = workload.recorder().history();

@@ -179,6 +179,11 @@ public final class Nemesis implements AutoCloseable {
         }
     }
 
+    /** Counts the nodes that died since the last round as deaths, too. */
+    public void countTheDead() {
+        patients.diedAlone().forEach(m -> deaths.add("node %d was dead at the end".formatted(m.id())));
+    }
+
     public List<FaultRecord> faults() {
         return done;
     }

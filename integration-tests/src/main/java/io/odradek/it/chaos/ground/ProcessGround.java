@@ -27,6 +27,7 @@ public final class ProcessGround implements Ground {
     private final List<Machine> machines;
     private final Path folder;
     private final boolean forgetful;
+    private boolean preserved;
 
     /**
      * @param folder for disks; the cluster's own files are where {@code it.work} says
@@ -248,6 +249,7 @@ public final class ProcessGround implements Ground {
 
     @Override
     public void preserve() {
+        preserved = true;
         if (disks != null) {
             for (Machine machine : machines) {
                 Shell.run("cp -r %s %s || echo some files went away"
@@ -264,6 +266,9 @@ public final class ProcessGround implements Ground {
         }
         cluster.end(); // What nodes logged of blocked loops is in the report.
         closeBelow();
+        if (!preserved) {
+            Shell.run("rm -rf --one-file-system " + folder);
+        }
     }
 
     private void closeBelow() {

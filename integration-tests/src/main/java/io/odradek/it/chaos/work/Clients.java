@@ -1,15 +1,58 @@
 package io.odradek.it.chaos.work;
 
-/** What all clients do alike. */
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.errors.InterruptException;
+
+/**
+ * How clients end. Without a cluster each of their calls takes its full time limit, a minute for a single record; so whoever waits
+ * for them can be interrupted, and passes that on.
+ */
 final class Clients {
+    private static final Duration BETWEEN_INTERRUPTS = Duration.ofMillis(50);
+
     private Clients() {}
+
+    /** Runs {@code ending}; returns false if it took longer than {@code patience}, and was interrupted until it was over. */
+    static boolean end(Runnable ending, Duration patience) throws InterruptedException {
+        var task = new FutureTask<>(ending, true);
+        Thread thread = Thread.ofPlatform().daemon(true).name("ending").start(task);
+        boolean inTime = thread.join(patience);
+        while (!thread.join(BETWEEN_INTERRUPTS)) {
+            thread.interrupt();
+        }
+        try {
+            task.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the clients could not be ended", e.getCause());
+        }
+        return inTime;
+    }
 
     /** Waits until a client's thread, which was told to stop, has ended. */
     static void join(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+                thread.interrupt();
+            }
+        }
+        if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Gives up the records that have no answer after {@code patience}, or at an interrupt. */
+    static void close(Producer<?, ?> producer, Duration patience) {
+        try {
+            producer.close(patience);
+        } catch (InterruptException closedByForce) {
+            // It has set the thread's flag again.
         }
     }
 }

@@ -154,9 +154,13 @@ final class Copier implements AutoCloseable {
         }
     }
 
+    void stop() {
+        stopping = true;
+    }
+
     @Override
     public void close() {
-        stopping = true;
+        stop();
         Clients.join(thread);
     }
 }

@@ -64,16 +64,21 @@ final class Copying implements AutoCloseable {
         reader.calmDown();
         var settings = ground.client(COMMITTED);
         LastWord.on(partitions(FROM), settings, patience, recorder).await(Map.of("copiers", job.progress()), patience);
-        copiers.parallelStream().forEach(Copier::close);
+        closeCopiers();
         recorder.copies(job.copies());
         LastWord.on(partitions(TO), settings, patience, recorder)
                 .await(Map.of("the reader of copies", reader.progress()), patience);
     }
 
+    private void closeCopiers() {
+        copiers.forEach(Copier::stop);
+        copiers.forEach(Copier::close);
+    }
+
     @Override
     public void close() {
         producer.close();
-        copiers.parallelStream().forEach(Copier::close);
+        closeCopiers();
         reader.close();
     }
 }

@@ -85,9 +85,13 @@ final class GroupSeat implements AutoCloseable {
         calm = true;
     }
 
+    void stop() {
+        stopping = true;
+    }
+
     @Override
     public void close() {
-        stopping = true;
+        stop();
         Clients.join(thread);
     }
 }

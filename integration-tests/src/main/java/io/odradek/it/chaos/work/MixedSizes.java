@@ -102,6 +102,6 @@ public final class MixedSizes implements AutoCloseable {
     public void close() {
         stopping = true;
         Clients.join(thread);
-        producers.parallelStream().forEach(producer -> producer.close(Duration.ZERO));
+        producers.forEach(producer -> Clients.close(producer, Duration.ZERO));
     }
 }

@@ -3,6 +3,7 @@ package io.odradek.it.chaos.work;
 import io.odradek.it.history.Partition;
 import io.odradek.it.history.Transaction;
 import io.odradek.it.history.Writer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** An idempotent producer that sends to each of its partitions at an even pace. */
 final class PacedProducer implements AutoCloseable {
+    /** More than {@code delivery.timeout.ms}. */
+    private static final Duration LAST_ANSWER = Duration.ofMinutes(3);
+
     private final KafkaProducer<byte[], byte[]> producer;
     private final List<Writer> writers;
     private final long pauseNanos;
@@ -85,6 +89,6 @@ final class PacedProducer implements AutoCloseable {
     public void close() {
         stop();
         Clients.join(thread);
-        producer.close();
+        Clients.close(producer, LAST_ANSWER);
     }
 }

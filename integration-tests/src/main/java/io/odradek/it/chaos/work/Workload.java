@@ -114,14 +114,20 @@ public final class Workload implements AutoCloseable {
 
     /**
      * Ends writing, lets every reader get to the end, reads all once more. The cluster is mended by
-     * now: who does not get there is in trouble.
+     * now: who does not get there, all of them within {@code patience}, is in trouble.
      */
-    public void finish() {
+    public void finish(Duration patience) throws InterruptedException {
+        if (!Clients.end(this::readToTheEnd, patience)) {
+            recorder.trouble("the clients were given up after %d s".formatted(patience.toSeconds()));
+        }
+    }
+
+    private void readToTheEnd() {
         mixed.close();
         producers.forEach(PacedProducer::stop);
         churn.stop();
         copying.stop();
-        producers.parallelStream().forEach(PacedProducer::close);
+        producers.forEach(PacedProducer::close);
         readers.forEach(SteadyReader::calmDown);
         seats.forEach(GroupSeat::calmDown);
         var all = new HashMap<>(groups);
@@ -130,16 +136,25 @@ public final class Workload implements AutoCloseable {
         }
         LastWord.on(steady(), ground.client(Map.of()), LAST_READ, recorder).await(all, CATCH_UP);
         copying.finish(CATCH_UP);
-        close();
+        closeAll();
     }
 
     /** Ends every client, wherever it is. */
     @Override
     public void close() {
+        try {
+            var _ = Clients.end(this::closeAll, Duration.ZERO);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void closeAll() {
         mixed.close();
-        producers.parallelStream().forEach(PacedProducer::close);
+        producers.forEach(PacedProducer::close);
         readers.forEach(SteadyReader::close);
-        seats.parallelStream().forEach(GroupSeat::close);
+        seats.forEach(GroupSeat::stop);
+        seats.forEach(GroupSeat::close);
         churn.close();
         copying.close();
     }
