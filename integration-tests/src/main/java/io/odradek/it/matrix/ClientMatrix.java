@@ -49,7 +49,7 @@ public final class ClientMatrix {
         Path logs = HOME.resolve("target/logs");
         List<Client> ready = ready();
         boolean complete = ready.size() == clients.size();
-        if (!options.rounds() && !options.cross()) {
+        if (options.installOnly()) {
             return complete || options.skipMissing();
         }
         var results = new ArrayList<Result>();

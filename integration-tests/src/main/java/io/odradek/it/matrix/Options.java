@@ -12,6 +12,7 @@ import java.util.List;
  * @param dist the distribution to run
  * @param atOnce how many clients share a round and its kill
  * @param install install what is missing
+ * @param installOnly and run nothing
  * @param secure only clients that can, by SCRAM over TLS
  * @param rounds every client for itself, with its kill
  * @param cross topics that every client reads
@@ -23,6 +24,7 @@ record Options(
         Path dist,
         int atOnce,
         boolean install,
+        boolean installOnly,
         boolean again,
         boolean skipMissing,
         boolean secure,
@@ -55,6 +57,7 @@ record Options(
         Path dist = Path.of("deploy/target/odradek");
         int atOnce = 8;
         boolean install = true;
+        boolean installOnly = false;
         boolean again = false;
         boolean skipMissing = false;
         boolean secure = false;
@@ -69,10 +72,7 @@ record Options(
                 case "--only" -> only.add(value(word, words));
                 case "--dist" -> dist = Path.of(value(word, words));
                 case "--at-once" -> atOnce = Integer.parseInt(value(word, words));
-                case "--install-only" -> {
-                    rounds = false;
-                    cross = false;
-                }
+                case "--install-only" -> installOnly = true;
                 case "--no-install" -> install = false;
                 case "--again" -> again = true;
                 case "--skip-missing" -> skipMissing = true;
@@ -85,12 +85,30 @@ record Options(
                 default -> throw new IllegalArgumentException("unknown option " + word);
             }
         }
-        if (writeReadme && !(only.isEmpty() && rounds && cross && !again && !secure)) {
+        if (!rounds && !cross) {
+            throw new IllegalArgumentException("--cross-only and --no-cross leave nothing to run");
+        }
+        if (installOnly && !install) {
+            throw new IllegalArgumentException("--install-only and --no-install leave nothing to do");
+        }
+        if (writeReadme && !(only.isEmpty() && rounds && cross && !installOnly && !again && !secure)) {
             throw new IllegalArgumentException(
                     "--write-readme writes the whole table: leave --only, --again and the like away");
         }
         return new Options(
-                only, dist, atOnce, install, again, skipMissing, secure, rounds, cross, writeReadme, list, help);
+                only,
+                dist,
+                atOnce,
+                install,
+                installOnly,
+                again,
+                skipMissing,
+                secure,
+                rounds,
+                cross,
+                writeReadme,
+                list,
+                help);
     }
 
     private static String value(String option, ArrayDeque<String> words) {
