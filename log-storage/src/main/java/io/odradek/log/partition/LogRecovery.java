@@ -69,7 +69,15 @@ final class LogRecovery {
     static LogParts open(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws IOException {
-        return new LogRecovery(disk, directory, config, info, journal, nowMs).runOrAbandon();
+        LogRecovery recovery = new LogRecovery(disk, directory, config, info, journal, nowMs);
+        try {
+            LogParts opened = recovery.run();
+            opened.segments.closeHandles();
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            recovery.abandon(e);
+            throw e;
+        }
     }
 
     static LogParts create(
@@ -83,18 +91,10 @@ final class LogRecovery {
             throws IOException {
         LogRecovery recovery = new LogRecovery(disk, directory, config, info, journal, nowMs);
         recovery.newOwner = topicId;
-        return recovery.runOrAbandon();
-    }
-
-    private LogParts runOrAbandon() throws IOException {
         try {
-            LogParts opened = run();
-            if (newOwner == null) {
-                opened.segments.closeHandles();
-            }
-            return opened;
+            return recovery.run();
         } catch (IOException | RuntimeException e) {
-            abandon(e);
+            recovery.abandon(e);
             throw e;
         }
     }
