@@ -182,10 +182,7 @@ final class ExchangedDisksIT {
             Files.move(disk.resolveSibling(disk.getFileName() + "-backup"), disk);
         }
         one.start();
-        Await.until(
-                "its log to say why",
-                SOON,
-                () -> Files.readString(one.logFile()).contains("is older than what it had acknowledged"));
+        one.awaitLog("is older than what it had acknowledged");
         awaitLeaders("nobody to lead", List.of());
         two.start();
         cluster.awaitInSync(TOPIC, 2, SOON);

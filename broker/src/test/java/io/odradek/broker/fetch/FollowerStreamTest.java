@@ -1,6 +1,8 @@
 package io.odradek.broker.fetch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.PartitionRead;
@@ -44,6 +46,39 @@ final class FollowerStreamTest {
         stream.progress(old, 9);
         assertEquals(List.of(), ready.takeAll());
         stream.progress(old, 10);
+        assertEquals(List.of(old), ready.takeAll());
+    }
+
+    @Test
+    void aPartitionIsLookedAtAgainUntilAllItWasSentIsKnownToBeCommitted() {
+        assertEquals(10 * SECOND, stream.patience(10 * SECOND));
+        live.learn(1, WATERMARK, 0);
+        send(live, WATERMARK + 1, false, 0);
+        assertEquals(SECOND / 2, stream.patience(10 * SECOND));
+        assertFalse(stream.isLookBackDue(SECOND / 2));
+        assertTrue(stream.isLookBackDue(SECOND));
+
+        stream.lookBack(SECOND);
+        assertEquals(List.of(live), ready.takeAll());
+        assertFalse(stream.isLookBackDue(SECOND + 1));
+        stream.looked(live);
+        stream.lookBack(2 * SECOND);
+        assertEquals(List.of(live), ready.takeAll());
+
+        stream.looked(live);
+        live.learn(1, WATERMARK + 1, 0);
+        stream.lookBack(3 * SECOND);
+        assertEquals(List.of(), ready.takeAll());
+        assertEquals(10 * SECOND, stream.patience(10 * SECOND));
+    }
+
+    @Test
+    void aLaggardWhoseProgressIsNeverToldIsLookedAtAllTheSame() {
+        old.learn(1, WATERMARK, 0);
+        send(live, WATERMARK + 1, false, 0);
+        live.learn(1, WATERMARK + 1, 0);
+        assertEquals(List.of(), send(old, 10, true, 1));
+        stream.lookBack(SECOND);
         assertEquals(List.of(old), ready.takeAll());
     }
 
