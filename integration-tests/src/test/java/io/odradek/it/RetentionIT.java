@@ -47,7 +47,11 @@ final class RetentionIT {
     }
 
     private long offset(TopicPartition at, OffsetSpec which) throws Exception {
-        return cluster.admin()
+        return offset(cluster, at, which);
+    }
+
+    private static long offset(ProcessCluster of, TopicPartition at, OffsetSpec which) throws Exception {
+        return of.admin()
                 .listOffsets(Map.of(at, which))
                 .partitionResult(at)
                 .get()
@@ -146,6 +150,25 @@ final class RetentionIT {
         alter(at.topic(), "retention.ms", "-1");
         send(at, 10, now - Duration.ofDays(400).toMillis());
         assertEquals(LongStream.range(600, 610).boxed().toList(), read(at, 610));
+    }
+
+    @Test
+    void aNodeThatStartsDoesNotWaitForAWholeInterval() throws Exception {
+        var spec = ClusterSpec.combined("retention-at-start", 1)
+                .with("log.retention.check.interval.ms", "3600000")
+                .with("log.initial.task.delay.ms", "8000");
+        try (var one = ProcessCluster.start(spec)) {
+            TopicPartition at = new TopicPartition("stale", 0);
+            one.createTopic(at.topic(), 1, 1, Map.of());
+            try (var producer =
+                    new KafkaProducer<>(one.client(Map.of()), new ByteArraySerializer(), new ByteArraySerializer())) {
+                producer.send(new ProducerRecord<>(at.topic(), 0, 1L, null, new byte[1]))
+                        .get();
+            }
+            one.killAll();
+            one.node(1).start();
+            Await.until("the record of 1970 goes", SOON, () -> offset(one, at, OffsetSpec.earliest()) == 1);
+        }
     }
 
     private void alter(String topic, String key, String value) throws Exception {

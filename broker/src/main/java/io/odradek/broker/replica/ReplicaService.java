@@ -138,7 +138,10 @@ public final class ReplicaService implements MetadataListener {
         service.store.journals().begin(settings.journal());
         service.every(settings.watermarkNanos(), () -> service.checkpoint(false));
         service.every(RECOVERY_CHECKPOINT_NANOS, () -> service.checkpoint(true));
-        service.every(settings.retentionNanos(), () -> service.everywhere(ShardReplicas::retainAll));
+        service.every(
+                settings.firstRetentionNanos(),
+                settings.retentionNanos(),
+                () -> service.everywhere(ShardReplicas::retainAll));
         ground.control().execute(service::clean);
         return service;
     }
@@ -327,6 +330,10 @@ public final class ReplicaService implements MetadataListener {
 
     /** Until this ends. */
     private void every(long nanos, Runnable work) {
+        every(nanos, nanos, work);
+    }
+
+    private void every(long firstNanos, long nanos, Runnable work) {
         control.execute(() -> control.schedule(
                 () -> {
                     if (closed) {
@@ -335,7 +342,7 @@ public final class ReplicaService implements MetadataListener {
                     work.run();
                     every(nanos, work);
                 },
-                nanos));
+                firstNanos));
     }
 
     private void checkpoint(boolean recovery) {

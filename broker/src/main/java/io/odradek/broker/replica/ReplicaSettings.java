@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  *     knows it
  * @param watermarkNanos how often high watermarks are written down
  * @param retentionNanos how often leaders look for records that are not to be kept any longer
+ * @param firstRetentionNanos when they do so first; early, for a node that is restarted again and again must not fill its disk
  * @param quotaWindows over how many windows the rate of throttled replication is measured
  * @param scrubbing how records are read again to find what a disk changed
  * @param openLogsMax how many logs may keep their files open when nobody needs them
@@ -30,6 +31,7 @@ public record ReplicaSettings(
         FetchSettings fetching,
         long watermarkNanos,
         long retentionNanos,
+        long firstRetentionNanos,
         int quotaWindows,
         long quotaWindowNanos,
         Scrubbing scrubbing,
@@ -50,6 +52,7 @@ public record ReplicaSettings(
                 fetching,
                 watermarkNanos,
                 retentionNanos,
+                firstRetentionNanos,
                 quotaWindows,
                 quotaWindowNanos,
                 scrubbing.among(shards),
@@ -70,6 +73,7 @@ public record ReplicaSettings(
                 TimeUnit.MILLISECONDS.toNanos(config.get(ReplicationKeys.LAG_MS)),
                 TimeUnit.SECONDS.toNanos(1),
                 !config.get(ReplicationKeys.SELECTOR).isEmpty());
+        long retentionMs = config.get(LogKeys.RETENTION_CHECK_MS);
         int waitMs = config.get(ReplicationKeys.FETCH_WAIT_MS);
         return new ReplicaSettings(
                 rules,
@@ -81,7 +85,8 @@ public record ReplicaSettings(
                         config.get(ReplicationKeys.FETCH_RESPONSE_BYTES),
                         TimeUnit.MILLISECONDS.toNanos(waitMs + (long) config.get(ReplicationKeys.SOCKET_TIMEOUT_MS))),
                 TimeUnit.MILLISECONDS.toNanos(config.get(ReplicationKeys.CHECKPOINT_MS)),
-                TimeUnit.MILLISECONDS.toNanos(config.get(LogKeys.RETENTION_CHECK_MS)),
+                TimeUnit.MILLISECONDS.toNanos(retentionMs),
+                TimeUnit.MILLISECONDS.toNanos(Math.min(retentionMs, config.get(LogKeys.INITIAL_TASK_DELAY_MS))),
                 config.get(ReplicationKeys.QUOTA_WINDOWS),
                 TimeUnit.SECONDS.toNanos(config.get(ReplicationKeys.QUOTA_WINDOW_SECONDS)),
                 Scrubbing.of(config),

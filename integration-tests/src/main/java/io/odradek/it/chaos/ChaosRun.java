@@ -112,6 +112,8 @@ final class ChaosRun {
         ClusterSpec spec = ClusterSpec.combined("cluster", NODES).with("num.network.threads", "2");
         // Little memory: what producers have under way in a fault is more than it holds.
         spec = spec.with("queued.max.request.bytes", "4000000");
+        // The nodes' own default, not that of tests: few nodes live for five minutes here, and their disks are small.
+        spec = spec.with("log.initial.task.delay.ms", "30000");
         if (new Distribution(options.dist).isOdradek()) {
             String heap = System.getenv().getOrDefault("KAFKA_HEAP_OPTS", "-Xms32m -Xmx128m");
             spec = spec.withEnvironment("KAFKA_HEAP_OPTS", heap);

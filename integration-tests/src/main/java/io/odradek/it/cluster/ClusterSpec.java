@@ -64,6 +64,10 @@ public record ClusterSpec(
         return new ClusterSpec(name, brokers, controllers, quorum, more, environment, sites);
     }
 
+    ClusterSpec withDefault(String key, String value) {
+        return with(key, config.getOrDefault(key, value));
+    }
+
     public ClusterSpec withEnvironment(String variable, String value) {
         var more = new TreeMap<>(environment);
         more.put(variable, value);

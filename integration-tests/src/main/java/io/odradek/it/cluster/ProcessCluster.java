@@ -106,7 +106,9 @@ public final class ProcessCluster implements AutoCloseable {
         Path dir = Path.of(System.getProperty("it.work", "target/clusters")).toAbsolutePath();
         Path home = dir.resolve(spec.name());
         deleteTree(home);
-        var cluster = new ProcessCluster(spec, dist, NodeConfig.layOut(spec, home));
+        // Many tests write timestamps of long ago, and read them back for minutes.
+        ClusterSpec patient = dist.isOdradek() ? spec.withDefault("log.initial.task.delay.ms", "300000") : spec;
+        var cluster = new ProcessCluster(patient, dist, NodeConfig.layOut(patient, home));
         open.add(cluster);
         return cluster;
     }

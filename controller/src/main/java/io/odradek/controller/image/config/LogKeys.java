@@ -118,6 +118,11 @@ public final class LogKeys {
             300_000,
             1,
             "How often a broker looks for segments that are too old or too many.");
+    public static final ConfigKey<Long> INITIAL_TASK_DELAY_MS = ofLong(
+            "log.initial.task.delay.ms",
+            30_000,
+            0,
+            "How long after its start a broker first looks for segments that are too old or too many, unless log.retention.check.interval.ms is shorter.");
     public static final ConfigKey<Long> SCRUB_INTERVAL_MS = ofLong(
             "log.scrub.interval.ms",
             604_800_000,
@@ -221,6 +226,7 @@ public final class LogKeys {
             RETENTION_HOURS,
             RETENTION_BYTES,
             RETENTION_CHECK_MS,
+            INITIAL_TASK_DELAY_MS,
             SEGMENT_DELETE_DELAY_MS,
             FLUSH_MESSAGES,
             FLUSH_MS,
