@@ -52,9 +52,10 @@ final class Mapping {
         return new Patience(sessionMs, suspectMs > 0 ? suspectMs : sessionMs);
     }
 
-    static Heartbeat heartbeat(int brokerId, io.odradek.wire.control.Heartbeat heartbeat) {
+    static Heartbeat heartbeat(int brokerId, long stream, io.odradek.wire.control.Heartbeat heartbeat) {
         return new Heartbeat(
                 brokerId,
+                stream,
                 heartbeat.getBrokerEpoch(),
                 heartbeat.getMetadataOffset(),
                 heartbeat.getWantFence(),

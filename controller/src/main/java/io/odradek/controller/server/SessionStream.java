@@ -88,7 +88,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
                 loop.submit(ControllerState.register(registration), this::registered);
             }
             case HEARTBEAT -> {
-                Heartbeat heartbeat = Mapping.heartbeat(brokerId, request.getHeartbeat());
+                Heartbeat heartbeat = Mapping.heartbeat(brokerId, id, request.getHeartbeat());
                 loop.submit(ControllerState.heartbeat(heartbeat), this::heard);
             }
             // Its leaderships have moved, or it does not care: either way it leaves now.

@@ -6,7 +6,6 @@ import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -217,8 +216,7 @@ public final class ControllerState {
 
     /** Stream {@code stream} of {@code brokerId} ended; says whether that leaves it without one. */
     public boolean streamEnded(int brokerId, long stream) {
-        OptionalInt lost = sessions.detach(brokerId, stream);
-        return lost.isPresent();
+        return sessions.detach(brokerId, stream);
     }
 
     /** There is no process of {@code brokerId} any more; the next fencing takes it out. */

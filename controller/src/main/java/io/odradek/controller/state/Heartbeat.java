@@ -3,6 +3,7 @@ package io.odradek.controller.state;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.record.Records;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A broker says that it lives, how far it has replayed metadata, and what it wants.
  *
+ * @param stream the stream it speaks on
  * @param offlineLogDirs those that failed
  * @param servedOffset all others durably remember to have served as of this metadata offset; 0 when
  *     there is nothing new
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Heartbeat(
         int brokerId,
+        long stream,
         long brokerEpoch,
         long metadataOffset,
         boolean wantFence,
@@ -32,12 +35,13 @@ public record Heartbeat(
     /** A broker whose directories remember nothing new and are open to all. */
     public Heartbeat(
             int brokerId,
+            long stream,
             long brokerEpoch,
             long metadataOffset,
             boolean wantFence,
             boolean wantShutdown,
             List<UUID> offlineLogDirs) {
-        this(brokerId, brokerEpoch, metadataOffset, wantFence, wantShutdown, offlineLogDirs, 0, Set.of());
+        this(brokerId, stream, brokerEpoch, metadataOffset, wantFence, wantShutdown, offlineLogDirs, 0, Set.of());
     }
 
     public record Reply(ApiError error, boolean fenced, boolean shouldShutDown) {
@@ -51,7 +55,13 @@ public record Heartbeat(
         if (broker == null || broker.epoch() != brokerEpoch) {
             return Decision.reply(new Reply(BrokerEpochs.stale(brokerId, brokerEpoch, broker), true, false));
         }
-        view.sessions().heard(brokerId, metadataOffset, view.nowMs());
+        if (!view.sessions().heard(brokerId, stream, metadataOffset, view.nowMs())) {
+            // An error after which brokers of every version register again with the epoch they have.
+            ApiError over = new ApiError(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "The session of broker %d is over; it must register again.".formatted(brokerId));
+            return Decision.reply(new Reply(over, true, false));
+        }
         view.sessions().cordon(brokerId, cordonedLogDirs);
         boolean noDisk = !broker.logDirs().isEmpty() && offlineLogDirs.containsAll(broker.logDirs());
         Set<UUID> lost = new HashSet<>(offlineLogDirs);

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * Which brokers are alive, as this leader knows it: who holds a stream, and since when each has
  * been silent. Not replicated; a new leader begins with every unfenced broker unheard of. Confined
  * to its owner.
+ *
+ * <p>A broker that waits for an answer registers on further streams and keeps the one that answers first. So a session
+ * has every stream that the broker may still choose, and is lost with the last. No broker is unfenced without a
+ * session, for nothing would notice its death.
  */
 public final class Sessions {
-    private static final long NO_STREAM = -1;
-
     /** Looks are closer together than this, unless this process itself was held up. */
     private static final long PAUSE_MS = 300;
 
@@ -37,8 +38,11 @@ public final class Sessions {
     private static final class Session {
         final long epoch;
         final Patience patience;
+
+        /** In the order in which this leader has accepted them. */
+        final SortedSet<Long> streams = new TreeSet<>();
+
         long suspectMs;
-        long stream;
         long heardMs;
         long inServiceSinceMs;
         boolean lost;
@@ -48,11 +52,10 @@ public final class Sessions {
         long shutdownOffset = -1;
         Set<UUID> cordoned = Set.of();
 
-        Session(long epoch, Patience patience, long stream, long heardMs) {
+        Session(long epoch, Patience patience, long heardMs) {
             this.epoch = epoch;
             this.patience = patience;
             this.suspectMs = patience.suspectMs();
-            this.stream = stream;
             this.heardMs = heardMs;
             this.inServiceSinceMs = heardMs;
         }
@@ -76,7 +79,7 @@ public final class Sessions {
         }
 
         boolean isAttached() {
-            return stream != NO_STREAM && !lost && !out;
+            return !streams.isEmpty() && !lost && !out;
         }
     }
 
@@ -87,16 +90,18 @@ public final class Sessions {
         sessions.awakeSinceMs = nowMs;
         for (BrokerImage broker : image.brokers().values()) {
             if (!broker.fenced()) {
-                sessions.byBroker.put(broker.id(), new Session(broker.epoch(), patience, NO_STREAM, nowMs));
+                sessions.byBroker.put(broker.id(), new Session(broker.epoch(), patience, nowMs));
             }
         }
         return sessions;
     }
 
     void attach(int brokerId, long epoch, long stream, Patience patience, long nowMs) {
-        Session session = new Session(epoch, patience, stream, nowMs);
+        Session session = new Session(epoch, patience, nowMs);
+        session.streams.add(stream);
         @Nullable Session old = byBroker.put(brokerId, session);
         if (old != null && old.epoch == epoch) {
+            session.streams.addAll(old.streams);
             session.metadataOffset = old.metadataOffset;
             session.shutdownOffset = old.shutdownOffset;
             session.cordoned = old.cordoned;
@@ -106,12 +111,20 @@ public final class Sessions {
         }
     }
 
-    void heard(int brokerId, long metadataOffset, long nowMs) {
+    /**
+     * A heartbeat came. The broker has chosen {@code stream} then, and given up older ones, whose end may never arrive.
+     *
+     * @return false when the stream belongs to no session
+     */
+    boolean heard(int brokerId, long stream, long metadataOffset, long nowMs) {
         @Nullable Session session = byBroker.get(brokerId);
-        if (session != null) {
-            session.heard(nowMs);
-            session.metadataOffset = Math.max(session.metadataOffset, metadataOffset);
+        if (session == null || session.lost || !session.streams.contains(stream)) {
+            return false;
         }
+        session.streams.headSet(stream).clear();
+        session.heard(nowMs);
+        session.metadataOffset = Math.max(session.metadataOffset, metadataOffset);
+        return true;
     }
 
     /** These directories of {@code brokerId}, and no others, take no new replicas. */
@@ -190,14 +203,14 @@ public final class Sessions {
         return session != null && session.isAttached();
     }
 
-    /** Stream {@code stream} ended: its broker, unless it has another stream by now. */
-    OptionalInt detach(int brokerId, long stream) {
+    /** Stream {@code stream} ended; says whether it was the broker's last. */
+    boolean detach(int brokerId, long stream) {
         @Nullable Session session = byBroker.get(brokerId);
-        if (session == null || session.stream != stream) {
-            return OptionalInt.empty();
+        if (session == null || !session.streams.remove(stream) || !session.streams.isEmpty()) {
+            return false;
         }
         session.lost = true;
-        return OptionalInt.of(brokerId);
+        return true;
     }
 
     /** The broker's process is known to be gone. */

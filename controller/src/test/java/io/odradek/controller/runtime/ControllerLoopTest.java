@@ -78,7 +78,7 @@ final class ControllerLoopTest {
                 false,
                 stream))));
         done(submit(ControllerState.heartbeat(
-                new Heartbeat(id, reply.brokerEpoch(), loop.committed().offset(), false, false, List.of()))));
+                new Heartbeat(id, stream, reply.brokerEpoch(), loop.committed().offset(), false, false, List.of()))));
         return stream;
     }
 

@@ -35,7 +35,8 @@ final class BrokerRegistrationTest {
         Registration.Reply reply = harness.register(harness.registration(1, "r", new UUID(1, 1), -1));
         assertEquals(reply.brokerEpoch(), reply.unfenceAtOffset());
         assertTrue(harness.broker(1).fenced());
-        Heartbeat behind = new Heartbeat(1, reply.brokerEpoch(), reply.unfenceAtOffset() - 1, false, false, List.of());
+        Heartbeat behind = new Heartbeat(
+                1, harness.stream(1), reply.brokerEpoch(), reply.unfenceAtOffset() - 1, false, false, List.of());
         assertTrue(harness.run(ControllerState.heartbeat(behind)).fenced());
         assertFalse(harness.heartbeat(1).fenced());
         assertFalse(harness.broker(1).fenced());

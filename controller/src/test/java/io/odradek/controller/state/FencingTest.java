@@ -44,6 +44,45 @@ final class FencingTest {
     }
 
     @Test
+    void aStreamThatWasOpenedAndGivenUpLeavesTheBrokerInServiceAndWatched() {
+        long kept = harness.stream(1);
+        harness.reattach(1);
+        assertFalse(harness.state.streamEnded(1, harness.stream(1)));
+        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.heartbeatOn(1, kept).fenced());
+        assertTrue(harness.state.streamEnded(1, kept));
+        assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
+    }
+
+    @Test
+    void aHeartbeatOnTheOldStreamLeavesTheBrokerFreeToChooseTheNewOne() {
+        long old = harness.stream(1);
+        harness.reattach(1);
+        assertFalse(harness.heartbeatOn(1, old).fenced());
+        assertFalse(harness.state.streamEnded(1, old));
+        assertFalse(harness.heartbeatOn(1, harness.stream(1)).fenced());
+    }
+
+    @Test
+    void anOldStreamWhoseEndNeverCameDoesNotHideADeath() {
+        harness.reattach(1);
+        harness.heartbeat(1);
+        assertTrue(harness.state.streamEnded(1, harness.stream(1)));
+    }
+
+    @Test
+    void aHeartbeatWithoutASessionUnfencesNobody() {
+        long stream = harness.stream(1);
+        harness.die(1);
+        assertEquals(
+                ErrorCode.REQUEST_TIMED_OUT,
+                harness.heartbeatOn(1, stream).error().code());
+        assertTrue(harness.broker(1).fenced());
+        harness.reattach(1);
+        assertFalse(harness.heartbeat(1).fenced());
+    }
+
+    @Test
     void silenceForTheSessionTimeoutFencesAndHeartbeatsKeepAlive() {
         harness.nowMs += 8_999;
         assertFalse(harness.state.hasExpired(harness.nowMs));
@@ -188,18 +227,19 @@ final class FencingTest {
     void aBrokerWhoseDisksAllFailedIsFencedAndStaysSo() {
         List<UUID> disks = harness.broker(1).logDirs();
         for (int i = 0; i < 2; i++) {
-            Heartbeat broken = new Heartbeat(1, harness.broker(1).epoch(), harness.offset, false, false, disks);
+            Heartbeat broken =
+                    new Heartbeat(1, harness.stream(1), harness.broker(1).epoch(), harness.offset, false, false, disks);
             assertTrue(harness.run(ControllerState.heartbeat(broken)).fenced());
         }
     }
 
     @Test
     void aHeartbeatOfAFormerLifeIsRefused() {
-        Heartbeat stale = new Heartbeat(1, 0, harness.offset, false, false, List.of());
+        Heartbeat stale = new Heartbeat(1, harness.stream(1), 0, harness.offset, false, false, List.of());
         assertEquals(
                 ErrorCode.STALE_BROKER_EPOCH,
                 harness.run(ControllerState.heartbeat(stale)).error().code());
-        Heartbeat unknown = new Heartbeat(99, 0, harness.offset, false, false, List.of());
+        Heartbeat unknown = new Heartbeat(99, 0, 0, harness.offset, false, false, List.of());
         assertEquals(
                 ErrorCode.BROKER_ID_NOT_REGISTERED,
                 harness.run(ControllerState.heartbeat(unknown)).error().code());

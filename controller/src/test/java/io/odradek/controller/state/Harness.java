@@ -22,12 +22,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A controller state whose every decision is committed at once, with a clock to turn. */
 final class Harness {
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
+    private static final Patience PATIENCE = new Patience(9_000, 1_500);
 
     final ControllerSettings settings;
     final RandomGenerator random;
@@ -134,7 +136,7 @@ final class Harness {
                 List.of(new BrokerImage.Endpoint("PLAINTEXT", "host" + id, 9092, "PLAINTEXT")),
                 rack,
                 List.of(new UUID(id, 1)),
-                new Patience(9_000, 1_500),
+                PATIENCE,
                 previousEpoch,
                 false,
                 nextStream++);
@@ -177,8 +179,34 @@ final class Harness {
 
     /** Some directories of {@code id} have failed. */
     Heartbeat.Reply heartbeat(int id, List<UUID> offlineLogDirs) {
-        return run(
-                ControllerState.heartbeat(new Heartbeat(id, broker(id).epoch(), offset, false, false, offlineLogDirs)));
+        return speak(id, stream -> new Heartbeat(id, stream, broker(id).epoch(), offset, false, false, offlineLogDirs));
+    }
+
+    /** One heartbeat on that stream, whatever comes of it. */
+    Heartbeat.Reply heartbeatOn(int id, long stream) {
+        return run(ControllerState.heartbeat(
+                new Heartbeat(id, stream, broker(id).epoch(), offset, false, false, List.of())));
+    }
+
+    /** As a broker does it: told that its session is over, it registers again and says it once more. */
+    private Heartbeat.Reply speak(int id, LongFunction<Heartbeat> onStream) {
+        Heartbeat.Reply reply = run(ControllerState.heartbeat(onStream.apply(streams.getOrDefault(id, -1L))));
+        if (reply.error().code() != ErrorCode.REQUEST_TIMED_OUT) {
+            return reply;
+        }
+        BrokerImage known = broker(id);
+        register(new Registration(
+                CLUSTER_ID,
+                id,
+                known.incarnationId(),
+                known.endpoints(),
+                known.rack(),
+                known.logDirs(),
+                PATIENCE,
+                known.epoch(),
+                false,
+                nextStream++));
+        return run(ControllerState.heartbeat(onStream.apply(stream(id))));
     }
 
     /** Broker {@code id} says where its replica of the only partition of a topic is. */
@@ -228,24 +256,33 @@ final class Harness {
 
     /** Its directories remember to have served as of {@code offset}. */
     Heartbeat.Reply serve(int id, long served) {
-        return run(ControllerState.heartbeat(
-                new Heartbeat(id, broker(id).epoch(), offset, false, false, List.of(), served, Set.of())));
+        return speak(
+                id,
+                stream -> new Heartbeat(
+                        id, stream, broker(id).epoch(), offset, false, false, List.of(), served, Set.of()));
     }
 
     /** Its {@code directories} take no new replicas. */
     void cordon(int id, UUID... directories) {
-        run(ControllerState.heartbeat(
-                new Heartbeat(id, broker(id).epoch(), offset, false, false, List.of(), 0, Set.of(directories))));
+        speak(
+                id,
+                stream -> new Heartbeat(
+                        id, stream, broker(id).epoch(), offset, false, false, List.of(), 0, Set.of(directories)));
     }
 
     Heartbeat.Reply heartbeat(int id, boolean wantFence, boolean wantShutdown) {
-        return run(ControllerState.heartbeat(
-                new Heartbeat(id, broker(id).epoch(), offset, wantFence, wantShutdown, List.of())));
+        return speak(
+                id,
+                stream -> new Heartbeat(id, stream, broker(id).epoch(), offset, wantFence, wantShutdown, List.of()));
     }
 
-    /** The process dies: its stream ends, and it is fenced. */
+    /** The process dies: all its streams end, and it is fenced. */
     void die(int id) {
-        if (state.streamEnded(id, stream(id))) {
+        boolean lost = false;
+        for (long stream = 0; stream < nextStream; stream++) {
+            lost |= state.streamEnded(id, stream);
+        }
+        if (lost) {
             run(ControllerState.fenceExpired());
         }
     }

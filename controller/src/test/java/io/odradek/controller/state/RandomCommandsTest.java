@@ -88,6 +88,7 @@ final class RandomCommandsTest {
                     logs.follow(before, harness.image(), configs(harness.image()), uncleanly);
                 }
             }
+            everyoneFallsSilent();
             everyoneReturns();
             return records;
         }
@@ -112,7 +113,7 @@ final class RandomCommandsTest {
                 }
                 case 4 -> {
                     if (known && harness.state.sessions().attached(id)) {
-                        harness.die(id);
+                        endStreams(id);
                     }
                 }
                 case 5, 6 -> create();
@@ -133,6 +134,25 @@ final class RandomCommandsTest {
                     }
                 }
                 default -> throw new AssertionError();
+            }
+        }
+
+        /** The process dies, or gives up the newest of its streams. */
+        private void endStreams(int id) {
+            if (random.nextInt(4) > 0) {
+                harness.die(id);
+            } else if (harness.state.streamEnded(id, harness.stream(id))) {
+                harness.run(ControllerState.fenceExpired());
+            }
+        }
+
+        /** Whoever is in service is fenced by falling silent. */
+        private void everyoneFallsSilent() {
+            ClusterImage before = harness.image();
+            harness.nowMs += 10_000;
+            harness.run(ControllerState.fenceExpired());
+            for (BrokerImage broker : harness.image().brokers().values()) {
+                assertTrue(broker.fenced(), () -> "nobody watches broker " + broker.id() + " of " + before.brokers());
             }
         }
 

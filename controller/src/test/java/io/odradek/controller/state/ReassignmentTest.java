@@ -263,7 +263,7 @@ final class ReassignmentTest {
         many.die(1);
         many.register(many.registration(1, "", new java.util.UUID(1, 1), -1));
         many.runOneBatch(ControllerState.heartbeat(
-                new Heartbeat(1, many.broker(1).epoch(), many.offset, false, false, List.of())));
+                new Heartbeat(1, many.stream(1), many.broker(1).epoch(), many.offset, false, false, List.of())));
         assertTrue(many.state.electionsDue());
         many.run(ControllerState.electMissingLeaders());
         assertTrue(many.state.index().leaderless().isEmpty());
