@@ -165,7 +165,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
 
     @Override
     public boolean needsTicks() {
-        return replica.needsTicks(shard.now());
+        return replica.needsTicks();
     }
 
     private void altered(IsrAnswer answer) {

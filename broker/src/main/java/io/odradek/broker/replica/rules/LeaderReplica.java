@@ -33,6 +33,7 @@ final class LeaderReplica {
     private long highWatermark;
     private @Nullable IsrProposal pending;
     private boolean pendingUnsent;
+    private boolean quiet;
     private long quietUntil;
 
     LeaderReplica(
@@ -51,7 +52,6 @@ final class LeaderReplica {
         this.leaderEpoch = image.leaderEpoch();
         this.epochStart = logEnd;
         this.highWatermark = highWatermark;
-        this.quietUntil = now;
         adopt(image, minIsr, now);
     }
 
@@ -84,9 +84,12 @@ final class LeaderReplica {
         return isrSize >= minIsr;
     }
 
-    /** Whether time matters: a follower is behind, joins, or a refused change is to be retried. */
-    boolean needsTicks(long now) {
-        return highWatermark < logEnd || now - quietUntil < 0;
+    /**
+     * Whether time matters: a follower is behind, joins, or a refused change is to be retried. It asks no clock, for a
+     * pause that runs out between two ticks still needs the second.
+     */
+    boolean needsTicks() {
+        return highWatermark < logEnd || quiet;
     }
 
     List<Integer> isr() {
@@ -254,6 +257,7 @@ final class LeaderReplica {
             }
             case IsrAnswer.Refused _ -> {
                 pending = null;
+                quiet = true;
                 quietUntil = now + REFUSED_PAUSE_NANOS;
             }
             // The partition has moved on; the image that says how is under way and settles it.
@@ -277,7 +281,8 @@ final class LeaderReplica {
             considerJoining(follower, now);
         }
         advance();
-        if (pending == null && now - quietUntil >= 0) {
+        quiet &= now - quietUntil < 0;
+        if (pending == null && !quiet) {
             propose(now);
         }
     }

@@ -132,8 +132,8 @@ public final class PartitionReplica {
         return leading == null || leading.isSettled();
     }
 
-    public boolean needsTicks(long now) {
-        return leading != null && leading.needsTicks(now);
+    public boolean needsTicks() {
+        return leading != null && leading.needsTicks();
     }
 
     public boolean enoughInSync() {

@@ -250,10 +250,13 @@ class LeaderRulesTest {
         IsrProposal proposal = Objects.requireNonNull(leader.takeProposal());
         leader.altered(new IsrAnswer.Refused(proposal), now);
         assertNull(leader.takeProposal());
-        assertTrue(leader.needsTicks(now));
+        leader.tick(now + SECOND / 10);
+        assertNull(leader.takeProposal());
         now += SECOND;
+        assertTrue(leader.needsTicks(), "the pause is over, but no tick has told so");
         leader.tick(now);
         assertNotNull(leader.takeProposal());
+        assertFalse(leader.needsTicks());
     }
 
     @Test
