@@ -33,7 +33,17 @@ record PlayedFollower(TestCluster cluster, UUID topic) {
 
     FetchResponse fetch(WireClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... mentioned)
             throws Exception {
-        long epoch = Objects.requireNonNull(cluster.image().brokers().get(2)).epoch();
+        return fetchAs(epoch(), follower, session, sessionEpoch, waitMs, mentioned);
+    }
+
+    /** Of the registration that broker 2 has now. */
+    long epoch() {
+        return Objects.requireNonNull(cluster.image().brokers().get(2)).epoch();
+    }
+
+    FetchResponse fetchAs(
+            long epoch, WireClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... mentioned)
+            throws Exception {
         return follower.call(
                 FetchRequest.builder()
                         .replicaState(new FetchRequest.ReplicaState(2, epoch))

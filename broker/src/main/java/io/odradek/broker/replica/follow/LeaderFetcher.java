@@ -326,6 +326,11 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
                     from.restart();
                     mention(key);
                 }
+                case REPLICA_NOT_AVAILABLE -> {
+                    // The leader takes another session for this broker's: one whose first request came late.
+                    fresh = true;
+                    pause(key, from, error);
+                }
                 default -> pause(key, from, error);
             }
         } catch (LogException e) {

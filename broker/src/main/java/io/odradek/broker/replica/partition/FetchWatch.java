@@ -177,8 +177,11 @@ public final class FetchWatch {
         return fetcher.brokerEpoch();
     }
 
-    long bornNanos() {
-        return fetcher.bornNanos();
+    /** Whether it is of a later process of the same follower, or of a session that began later. */
+    boolean isNewerThan(FetchWatch other) {
+        return brokerEpoch() == other.brokerEpoch()
+                ? fetcher.bornNanos() - other.fetcher.bornNanos() > 0
+                : brokerEpoch() > other.brokerEpoch();
     }
 
     @Nullable

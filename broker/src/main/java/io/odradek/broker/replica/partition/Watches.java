@@ -85,13 +85,15 @@ final class Watches {
             return true;
         }
         if (watch.isFollower()) {
-            // A follower has one session at a time: what is left of the one before is dead.
+            // A follower has one session at a time. The one that began last here need not be the one it began last, so
+            // the other is told to read, is refused, and its follower, if there is one, begins a new session.
             for (FetchWatch other : List.copyOf(watches)) {
                 if (other.follower() == watch.follower()) {
-                    if (other.bornNanos() - watch.bornNanos() > 0) {
+                    if (other.isNewerThan(watch)) {
                         return false;
                     }
                     detach(other);
+                    turn.tell(other.subscriber(), new FetchWatch.News.ToRead(other, null));
                 }
             }
         }
