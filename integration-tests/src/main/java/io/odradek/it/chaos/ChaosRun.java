@@ -1,8 +1,10 @@
 package io.odradek.it.chaos;
 
+import io.odradek.it.chaos.fault.Kind;
 import io.odradek.it.chaos.fault.Nemesis;
 import io.odradek.it.chaos.fault.Plan;
 import io.odradek.it.chaos.fault.Watcher;
+import io.odradek.it.chaos.ground.CannotRunException;
 import io.odradek.it.chaos.ground.DockerGround;
 import io.odradek.it.chaos.ground.Ground;
 import io.odradek.it.chaos.ground.Machine;
@@ -25,6 +27,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -125,6 +128,12 @@ final class ChaosRun {
     }
 
     private Outcome chaos(Ground ground, long startNanos) throws IOException, ExecutionException, InterruptedException {
+        Set<Kind> kinds =
+                Kind.possible(options.faults.isEmpty() ? List.of(Kind.values()) : options.faults, ground.means());
+        if (kinds.isEmpty()) {
+            throw new CannotRunException(
+                    "None of the faults " + options.faults + " can be done here; links and disks need root.");
+        }
         long start = System.nanoTime();
         var unfinished = new ArrayList<String>();
         try (Workload workload = Workload.start(ground, options.seed);
@@ -136,15 +145,18 @@ final class ChaosRun {
             TimeUnit.SECONDS.sleep(CALM_S);
             long begin = System.nanoTime();
             int rounds = (int) Math.ceil(options.minutes * ROUNDS_PER_MINUTE);
-            nemesis.run(Plan.draw(options.seed, ground.means(), rounds), Duration.ofMillis((long)
-                    (options.minutes * 60_000)));
+            boolean healed = nemesis.run(
+                    Plan.draw(options.seed, kinds, rounds),
+                    Duration.ofMillis((long) (options.minutes * 60_000)),
+                    WHOLE);
             TimeUnit.SECONDS.sleep(CALM_S);
             unfinished.addAll(new Silences(workload.mixedSizes(), MixedSizes.TOPIC)
                     .standStills(nemesis.faults(), startNanos, begin, System.nanoTime()));
             say("all is mended");
-            boolean whole = watcher.awaitWhole(WHOLE);
+            boolean whole = healed && watcher.awaitWhole(WHOLE);
             if (!whole) {
-                unfinished.add("not every replica in sync within %d s of the last fault".formatted(WHOLE.toSeconds()));
+                unfinished.add("not every replica in sync within %d s of the last fault: %s"
+                        .formatted(WHOLE.toSeconds(), watcher.lacks()));
             }
             long free = Files.getFileStore(folder).getUsableSpace();
             if (!whole && free < FULL_BYTES) {
@@ -183,6 +195,7 @@ final class ChaosRun {
                 : String.valueOf(options.minutes);
         var command = new StringBuilder("integration-tests/chaos --seed " + options.seed);
         command.append(" --minutes ").append(minutes);
+        options.faults.forEach(kind -> command.append(" --fault ").append(kind));
         if (options.docker) {
             command.append(" --docker --image ").append(options.image);
         }

@@ -1,5 +1,6 @@
 package io.odradek.it.chaos;
 
+import io.odradek.it.chaos.fault.Kind;
 import io.odradek.it.cluster.Distribution;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,12 @@ final class Options {
             paramLabel = "S",
             description = "What happens and in what order; by default a new one every time.")
     long seed = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+
+    @Option(
+            names = "--fault",
+            paramLabel = "KIND",
+            description = "Only these faults: ${COMPLETION-CANDIDATES}; repeatable.")
+    List<Kind> faults = List.of();
 
     @Option(
             names = "--dist",

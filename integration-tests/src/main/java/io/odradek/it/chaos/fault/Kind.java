@@ -1,6 +1,9 @@
 package io.odradek.it.chaos.fault;
 
 import io.odradek.it.chaos.ground.Means;
+import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The ways to break a cluster. */
 public enum Kind {
@@ -45,7 +48,12 @@ public enum Kind {
         return title;
     }
 
-    public Means needs() {
+    /** Those of {@code wanted} that can be done with {@code means}. */
+    public static Set<Kind> possible(Collection<Kind> wanted, Set<Means> means) {
+        return wanted.stream().filter(kind -> means.contains(kind.needs)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    Means needs() {
         return needs;
     }
 

@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * one thread.
  */
 public final class Nemesis implements AutoCloseable {
-    /** A cluster that is not whole by then is broken further. */
-    private static final Duration PEACE = Duration.ofSeconds(40);
-
     private static final Map<String, String> PATIENT =
             Map.of("request.timeout.ms", "5000", "default.api.timeout.ms", "15000");
 
@@ -64,17 +61,24 @@ public final class Nemesis implements AutoCloseable {
 
     private record Step(long atMs, Open open, boolean begin) {}
 
-    public void run(Plan plan, Duration time) throws InterruptedException {
+    /**
+     * Returns false, and breaks nothing more, once a cluster that is left in peace is not whole after {@code peace}: a
+     * later fault could free what is stuck, and hide it.
+     */
+    public boolean run(Plan plan, Duration time, Duration peace) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (Plan.Round round : plan.rounds()) {
             if (System.nanoTime() >= end) {
-                return;
+                break;
             }
-            run(round);
+            if (!run(round, peace)) {
+                return false;
+            }
         }
+        return true;
     }
 
-    private void run(Plan.Round round) throws InterruptedException {
+    private boolean run(Plan.Round round, Duration peace) throws InterruptedException {
         boolean wholeBefore = watcher.wholeNow();
         long start = System.nanoTime();
         var steps = new ArrayList<Step>();
@@ -99,10 +103,7 @@ public final class Nemesis implements AutoCloseable {
                         .map(s -> s.open.fault)
                         .filter(Objects::nonNull)
                         .toList());
-        boolean whole = round.peaceful() && watcher.awaitWhole(PEACE);
-        if (round.peaceful() && !whole) {
-            say.accept("not whole after " + PEACE.toSeconds() + " s");
-        }
+        boolean whole = round.peaceful() && watcher.awaitWhole(peace);
         TimeUnit.MILLISECONDS.sleep(round.restMs());
         long over = System.nanoTime();
         List<Open> begun = steps.stream()
@@ -122,6 +123,7 @@ public final class Nemesis implements AutoCloseable {
                     begun.size() == 1 && wholeBefore,
                     open.trouble));
         }
+        return whole || !round.peaceful();
     }
 
     private boolean happened(Open open) {

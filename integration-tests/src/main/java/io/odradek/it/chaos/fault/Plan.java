@@ -1,6 +1,5 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.Means;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What will be broken, in what order and for how long; the same for the same seed and means. Which
+ * What will be broken, in what order and for how long; the same for the same seed and kinds. Which
  * node it hits is drawn from a fault's own seed when the time has come, from the nodes that fit.
  * Pure.
  */
@@ -36,9 +35,9 @@ public record Plan(List<Round> rounds) {
      */
     public record Round(List<Planned> faults, boolean peaceful, long restMs) {}
 
-    public static Plan draw(long seed, Set<Means> means, int rounds) {
+    public static Plan draw(long seed, Set<Kind> kinds, int rounds) {
         var random = new Random(seed);
-        var deck = new Deck(means, random);
+        var deck = new Deck(kinds, random);
         var all = new ArrayList<Round>();
         for (int i = 0; i < rounds; i++) {
             var faults = new ArrayList<Planned>();
@@ -67,19 +66,18 @@ public record Plan(List<Round> rounds) {
 
     /** Every kind comes up, as often as its weight, before any comes up again. */
     private static final class Deck {
-        private final Set<Means> means;
+        private final Set<Kind> kinds;
         private final Random random;
         private final List<Kind> cards = new ArrayList<>();
 
-        Deck(Set<Means> means, Random random) {
-            this.means = Set.copyOf(means);
+        Deck(Set<Kind> kinds, Random random) {
+            this.kinds = EnumSet.copyOf(kinds);
             this.random = random;
         }
 
         Kind next() {
             if (cards.isEmpty()) {
-                EnumSet.allOf(Kind.class).stream()
-                        .filter(k -> means.contains(k.needs()))
+                kinds.stream()
                         .flatMap(k -> Stream.generate(() -> k).limit(k.weight()))
                         .forEach(cards::add);
             }

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
@@ -24,6 +25,7 @@ public final class Watcher implements AutoCloseable {
             Map.of("request.timeout.ms", "1500", "default.api.timeout.ms", "3000", "client.id", "watcher");
     private static final long EVERY_MS = 250;
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SILENT_S = 10;
 
     private final Admin admin;
     private final List<String> topics;
@@ -37,9 +39,14 @@ public final class Watcher implements AutoCloseable {
      *
      * @param leaders by topic-partition; without those that have none
      * @param controller -1 if unknown
-     * @param whole every replica there is in sync, and there are as many as there should be
+     * @param lacks brokers, leaders and in-sync replicas that should be there, in words
      */
-    public record View(long askedNanos, long atNanos, Map<String, Integer> leaders, int controller, boolean whole) {}
+    public record View(
+            long askedNanos, long atNanos, Map<String, Integer> leaders, int controller, List<String> lacks) {
+        public boolean whole() {
+            return lacks.isEmpty();
+        }
+    }
 
     /**
      * @param topics those whose partitions have a replica on every node
@@ -67,20 +74,47 @@ public final class Watcher implements AutoCloseable {
     private View look() throws ExecutionException, InterruptedException {
         long asked = System.nanoTime();
         int controller = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
-        boolean whole = admin.describeCluster().nodes().get().size() == nodes;
+        var lacks = new ArrayList<String>();
+        Collection<Node> brokers = admin.describeCluster().nodes().get();
+        if (brokers.size() != nodes) {
+            lacks.add("the brokers are " + ids(brokers));
+        }
         Collection<TopicDescription> described =
                 admin.describeTopics(topics).allTopicNames().get().values();
         var leaders = new HashMap<String, Integer>();
         for (TopicDescription topic : described) {
             for (TopicPartitionInfo p : topic.partitions()) {
-                whole &= p.isr().size() == nodes && p.replicas().size() == nodes;
-                if (p.leader() != null && !p.leader().isEmpty()) {
-                    leaders.put(topic.name() + "-" + p.partition(), p.leader().id());
+                String name = topic.name() + "-" + p.partition();
+                int leader = p.leader() == null || p.leader().isEmpty()
+                        ? -1
+                        : p.leader().id();
+                if (leader >= 0) {
+                    leaders.put(name, leader);
+                }
+                if (leader < 0 || p.isr().size() != nodes || p.replicas().size() != nodes) {
+                    lacks.add("%s has leader %d, replicas %s, ISR %s"
+                            .formatted(name, leader, ids(p.replicas()), ids(p.isr())));
                 }
             }
-            whole &= topic.partitions().stream().allMatch(p -> p.leader() != null);
         }
-        return new View(asked, System.nanoTime(), Map.copyOf(leaders), controller, whole);
+        return new View(asked, System.nanoTime(), Map.copyOf(leaders), controller, List.copyOf(lacks));
+    }
+
+    private static List<Integer> ids(Collection<Node> nodes) {
+        return nodes.stream().map(Node::id).toList();
+    }
+
+    /** What kept the cluster from being whole when it last answered, in words. */
+    public String lacks() {
+        List<View> seen = views();
+        if (seen.isEmpty()) {
+            return "it never answered";
+        }
+        long silentS = TimeUnit.NANOSECONDS.toSeconds(
+                System.nanoTime() - seen.getLast().atNanos());
+        return silentS > SILENT_S
+                ? "it has not answered for " + silentS + " s"
+                : String.join("; ", seen.getLast().lacks());
     }
 
     /** Node ids, the one that led most last time first. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A seed is a plan. */
 final class PlanTest {
-    private static final Set<Means> ALL = EnumSet.allOf(Means.class);
+    private static final Set<Kind> ALL = EnumSet.allOf(Kind.class);
 
     @Test
     void aSeedIsAlwaysTheSamePlan() {
@@ -31,9 +31,15 @@ final class PlanTest {
 
     @Test
     void withoutRootOnlyProcessesAreBroken() {
-        for (Kind kind : kinds(Plan.draw(1, Set.of(Means.PROCESS), 60))) {
+        for (Kind kind : kinds(Plan.draw(1, Kind.possible(ALL, Set.of(Means.PROCESS)), 60))) {
             assertEquals(Means.PROCESS, kind.needs());
         }
+    }
+
+    @Test
+    void onlyTheKindsAskedForComeUp() {
+        Set<Kind> asked = Set.of(Kind.ISOLATE_LEADER, Kind.KILL_ALL);
+        assertEquals(asked, kinds(Plan.draw(1, asked, 60)));
     }
 
     @Test
