@@ -52,6 +52,7 @@ public final class Nemesis implements AutoCloseable {
 
         long beganNanos;
         long endedNanos;
+        boolean unmended;
         String trouble = "";
 
         Open(Plan.Planned planned) {
@@ -96,6 +97,8 @@ public final class Nemesis implements AutoCloseable {
                 end(step.open);
             }
         }
+        // What an administrator could not undo while something else was broken.
+        steps.stream().filter(step -> step.begin && step.open.unmended).forEach(step -> end(step.open));
         revive(
                 round,
                 steps.stream()
@@ -145,7 +148,7 @@ public final class Nemesis implements AutoCloseable {
     private void end(Open open) {
         Fault fault = open.fault;
         if (fault != null) {
-            attempt(open, fault::end);
+            open.unmended = !attempt(open, fault::end);
             open.endedNanos = System.nanoTime();
         }
     }
@@ -155,12 +158,14 @@ public final class Nemesis implements AutoCloseable {
     }
 
     /** An administrator may be refused in a broken cluster: that is noted and no failure. */
-    private void attempt(Open open, Attempt attempt) {
+    private boolean attempt(Open open, Attempt attempt) {
         try {
             attempt.run();
+            return true;
         } catch (Exception e) {
             open.trouble = String.valueOf(e.getCause() == null ? e : e.getCause());
             say.accept(open.planned.kind().title() + ": " + open.trouble);
+            return false;
         }
     }
 
