@@ -133,7 +133,7 @@ public final class ControlParsers {
         byte[] message = java.util.Arrays.copyOfRange(input, 1, input.length);
         Object _ = switch (input[0]) {
             case 0 -> Mapping.registration(Register.parseFrom(message), 1);
-            case 1 -> Mapping.heartbeat(1, Heartbeat.parseFrom(message));
+            case 1 -> Mapping.heartbeat(1, 1, Heartbeat.parseFrom(message));
             default -> Mapping.alterPartitions(AlterPartitionRequest.parseFrom(message));
         };
     }
