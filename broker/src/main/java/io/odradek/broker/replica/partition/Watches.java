@@ -85,8 +85,8 @@ final class Watches {
             return true;
         }
         if (watch.isFollower()) {
-            // A follower has one session at a time. The one that began last here need not be the one it began last, so
-            // the other is told to read, is refused, and its follower, if there is one, begins a new session.
+            // A follower has one session at a time, but the newer may be a late request on a dead connection. So the
+            // older is woken: its next read is refused, and a follower that still uses it begins a new session.
             for (FetchWatch other : List.copyOf(watches)) {
                 if (other.follower() == watch.follower()) {
                     if (other.isNewerThan(watch)) {
