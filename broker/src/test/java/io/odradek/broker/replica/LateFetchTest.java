@@ -43,12 +43,35 @@ final class LateFetchTest {
             writeUntilCommitted(played, 1);
             try (WireClient old = new WireClient(cluster.broker(1).port())) {
                 FetchResponse answer = played.fetchAs(played.epoch() - 1, old, 0, 0, 0, played.mention(0, 0, 1 << 20));
-                assertEquals(
-                        ErrorCode.REPLICA_NOT_AVAILABLE.code(),
-                        answer.responses().getFirst().partitions().getFirst().errorCode());
+                assertRefused(answer);
             }
             writeUntilCommitted(played, 2);
         }
+    }
+
+    /** Where nothing was written, nothing else would make the leader look at that session again. */
+    @Test
+    void aSessionThatWasReplacedIsToldSo() throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
+            cluster.killUnnoticed(2);
+            PlayedFollower played = new PlayedFollower(cluster, spool(cluster));
+            try (WireClient living = new WireClient(cluster.broker(1).port());
+                    WireClient old = new WireClient(cluster.broker(1).port())) {
+                int session = played.fetch(living, 0, 0, 0, played.mention(0, 0, 1 << 20))
+                        .sessionId();
+                played.fetch(old, 0, 0, 0, played.mention(0, 0, 1 << 20));
+                assertRefused(played.fetch(living, session, 1, 5000));
+            }
+        }
+    }
+
+    private static void assertRefused(FetchResponse answer) {
+        assertEquals(
+                List.of(ErrorCode.REPLICA_NOT_AVAILABLE.code()),
+                answer.responses().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(FetchResponse.PartitionData::errorCode)
+                        .toList());
     }
 
     private static UUID spool(TestCluster cluster) throws Exception {
