@@ -10,6 +10,7 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -38,6 +39,14 @@ final class MetricsTest {
             try (Admin admin = Admin.create(settings);
                     var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
                 admin.createTopics(List.of(new NewTopic("wool", 2, (short) 1), new NewTopic("idle", 3, (short) 1)))
+                        .all()
+                        .get();
+                // A write that comes before its partition is served is refused, and counts again when it is repeated.
+                admin.listOffsets(Map.of(
+                                new TopicPartition("wool", 0),
+                                OffsetSpec.latest(),
+                                new TopicPartition("wool", 1),
+                                OffsetSpec.latest()))
                         .all()
                         .get();
                 for (int i = 0; i < 10; i++) {
