@@ -9,6 +9,8 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.TimestampedOffset;
@@ -72,11 +74,12 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
         for (ListOffsetsTopic topic : request.topics()) {
             Optional<TopicImage> found = image.topic(topic.name());
             for (ListOffsetsPartition asked : topic.partitions()) {
+                Impatience looks = new Impatience();
                 scatter.ask(
                         found,
                         asked.partitionIndex(),
                         failed(asked.partitionIndex(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
-                        access -> answer(access, asked, Reader.of(request), version));
+                        access -> answer(access, asked, Reader.of(request), version, looks));
             }
         }
         scatter.run(answers -> responder.reply(response(request, answers)));
@@ -124,7 +127,12 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     }
 
     private static ListOffsetsPartitionResponse answer(
-            @Nullable PartitionAccess access, ListOffsetsPartition asked, Reader reader, short version) {
+            @Nullable PartitionAccess access,
+            ListOffsetsPartition asked,
+            Reader reader,
+            short version,
+            Impatience looks)
+            throws ColdRead {
         int partition = asked.partitionIndex();
         if (access == null) {
             return failed(partition, ErrorCode.NOT_LEADER_OR_FOLLOWER);
@@ -142,9 +150,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
                     version >= OFFSET_NOT_AVAILABLE ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE);
         }
         try {
-            return version == 0
+            return looks.look(() -> version == 0
                     ? findOldStyle(access, asked, reader)
-                    : find(partition, access, asked.timestamp(), reader, version);
+                    : find(partition, access, asked.timestamp(), reader, version));
         } catch (LogException e) {
             LOG.warn("Offsets of {} cannot be told.", access.key(), e);
             return failed(partition, version == 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);

@@ -2,16 +2,17 @@ package io.odradek.broker.api;
 
 import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.log.io.ColdRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the answer about one partition
  */
 final class Scatter<R> {
-    private record Question<R>(int index, PartitionKey key, Function<@Nullable PartitionAccess, R> ask) {}
+    private record Question<R>(int index, PartitionKey key, Ask<R> ask) {}
+
+    /** Given the replica, or null if it is not here. Asked again once what was cold is brought. */
+    interface Ask<R> {
+        R of(@Nullable PartitionAccess replica) throws ColdRead;
+    }
 
     private final ReplicaService replicas;
     private final PartitionShards shards;
@@ -43,9 +49,8 @@ final class Scatter<R> {
      * Asks on the partition's shard.
      *
      * @param unknown the answer if {@code topic} has no such partition
-     * @param ask given the replica, or null if it is not here
      */
-    void ask(Optional<TopicImage> topic, int partition, R unknown, Function<@Nullable PartitionAccess, R> ask) {
+    void ask(Optional<TopicImage> topic, int partition, R unknown, Ask<R> ask) {
         if (topic.isEmpty()
                 || partition < 0
                 || partition >= topic.get().partitions().size()) {
@@ -87,22 +92,33 @@ final class Scatter<R> {
             if (questions.isEmpty()) {
                 continue;
             }
-            int index = i;
-            Runnable task = () -> {
-                for (Question<R> question : questions) {
-                    answered[question.index] =
-                            question.ask.apply(replicas.replicas(index).access(question.key));
-                }
+            ShardReplicas part = replicas.replicas(i);
+            Runnable task = () -> askFrom(0, questions, part, answered, () -> {
                 if (left.decrementAndGet() == 0) {
                     complete(answered, done);
                 }
-            };
+            });
             if (shards.shard(i).inShard()) {
                 task.run();
             } else {
                 shards.shard(i).execute(task);
             }
         }
+    }
+
+    private void askFrom(
+            int first, List<Question<R>> questions, ShardReplicas part, @Nullable Object[] answered, Runnable then) {
+        for (int i = first; i < questions.size(); i++) {
+            Question<R> question = questions.get(i);
+            try {
+                answered[question.index] = question.ask.of(part.access(question.key));
+            } catch (ColdRead cold) {
+                int again = i;
+                part.bring(cold, () -> askFrom(again, questions, part, answered, then));
+                return;
+            }
+        }
+        then.run();
     }
 
     @SuppressWarnings("unchecked") // Every place holds an R by now.

@@ -3,11 +3,12 @@ package io.odradek.broker.fetch;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.PartitionRead;
+import io.odradek.log.io.ColdRead;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a {@link FetchRound} that one shard reads: goes there and comes back. */
+/** The part of a {@link FetchRound} that one shard reads: goes there and comes back, again and again where the disk is needed. */
 final class FetchPart {
     /**
      * What an old client has room for is told when its records are converted: until then one batch
@@ -21,6 +22,7 @@ final class FetchPart {
     private final List<Integer> indexes = new ArrayList<>();
     private final List<FetchWatch.Order> orders = new ArrayList<>();
     private final List<@Nullable PartitionRead> reads = new ArrayList<>();
+    private int bytes;
 
     FetchPart(FetchCall call) {
         this.oldClient = call.old();
@@ -33,14 +35,15 @@ final class FetchPart {
     }
 
     /**
-     * On the partitions' shard: reads until the budget is used up.
+     * On the partitions' shard: reads on until the budget is used up.
      *
      * @param nothingYet whether nothing was found elsewhere, so that one batch may exceed the
      *     budget
+     * @throws ColdRead after which it goes on with the same partition
      */
-    void read(ShardReplicas replicas, int budget, boolean nothingYet) {
-        int bytes = 0;
-        for (FetchWatch.Order order : orders) {
+    void read(ShardReplicas replicas, int budget, boolean nothingYet) throws ColdRead {
+        while (reads.size() < orders.size()) {
+            FetchWatch.Order order = orders.get(reads.size());
             int left = budget - bytes;
             boolean anyway = (nothingYet && bytes == 0) || (oldClient && left > 0);
             // A follower's log is compared once, with or without room for records.

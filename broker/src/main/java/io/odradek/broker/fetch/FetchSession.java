@@ -4,6 +4,7 @@ import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.PartitionRead;
+import io.odradek.log.io.ColdRead;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.FetchRequest;
@@ -316,16 +317,38 @@ final class FetchSession implements FetchWatch.Subscriber {
     private void read(FetchRound round, FetchCall head, int index, FetchPart part) {
         int budget = head.bytesMax() - round.bytes();
         boolean nothingYet = round.bytes() == 0;
-        if (home.isHere(index)) {
-            part.read(home.replicas(index), budget, nothingYet);
+        if (!home.isHere(index)) {
+            readThere(round, index, part, budget, nothingYet);
+        } else if (readOn(round, index, part, budget, nothingYet)) {
             part.into(round);
             round.open--;
+        }
+    }
+
+    private void readThere(FetchRound round, int index, FetchPart part, int budget, boolean nothingYet) {
+        if (closed) { // Its watches have ended, and a read would have them watch again.
+            answered(round, part);
             return;
         }
         home.on(index, () -> {
-            part.read(home.replicas(index), budget, nothingYet);
-            shard().execute(() -> answered(round, part));
+            if (readOn(round, index, part, budget, nothingYet)) {
+                shard().execute(() -> answered(round, part));
+            }
         });
+    }
+
+    /** On the part's shard. False where the disk is needed: the round stays open, and goes on after that. */
+    private boolean readOn(FetchRound round, int index, FetchPart part, int budget, boolean nothingYet) {
+        try {
+            part.read(home.replicas(index), budget, nothingYet);
+            return true;
+        } catch (ColdRead cold) {
+            home.io().execute(() -> {
+                cold.bring();
+                shard().execute(() -> readThere(round, index, part, budget, nothingYet));
+            });
+            return false;
+        }
     }
 
     private void answered(FetchRound round, FetchPart part) {

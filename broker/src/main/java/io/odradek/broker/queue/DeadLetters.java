@@ -16,6 +16,8 @@ import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ShareKeys;
 import io.odradek.controller.image.config.TopicKeys;
 import io.odradek.log.batch.LogRecord;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -59,6 +61,7 @@ final class DeadLetters {
     private final Ledger ledger;
     private final Runnable changed;
     private final Pauses pauses = new Pauses();
+    private final Impatience reader = new Impatience();
     private Portion portion = Portion.MANY;
     private boolean busy;
     private boolean ended;
@@ -92,7 +95,14 @@ final class DeadLetters {
         var origin = new Letters.Origin(key.groupId(), topic, key.partition(), rules.deliveries());
         List<Span<Integer>> owed = ledger.owedLetters(portion == Portion.MANY ? AT_ONCE : 1);
         if (rules.copies() && portion != Portion.ONE_WITHOUT_RECORD) {
-            copy(origin, owed, rules.deadLetterTopic());
+            try {
+                copy(origin, owed, rules.deadLetterTopic());
+            } catch (ColdRead cold) {
+                tools.replicas().bring(cold, () -> {
+                    busy = false;
+                    changed.run();
+                });
+            }
         } else {
             send(Letters.of(origin, owed, Map.of(), tools.shard().wallClockMs()), rules.deadLetterTopic());
         }
@@ -118,10 +128,10 @@ final class DeadLetters {
     }
 
     /** Of the records in one batch of the log, for no more than one is to be unpacked at a time. */
-    private void copy(Letters.Origin origin, List<Span<Integer>> owed, String target) {
+    private void copy(Letters.Origin origin, List<Span<Integer>> owed, String target) throws ColdRead {
         long first = owed.getFirst().first();
         PartitionKey partition = key.partitionKey();
-        PartitionRead read = tools.replicas().readBetween(partition, leaderEpoch, first, first, 1, true);
+        PartitionRead read = tools.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
         @Nullable LogSlice slice = read.slice();
         if (slice == null && read.error() != ErrorCode.NONE && read.error() != ErrorCode.OFFSET_OUT_OF_RANGE) {
             failed(target, "the record cannot be read: " + read.error());

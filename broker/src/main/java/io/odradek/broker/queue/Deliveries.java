@@ -11,6 +11,8 @@ import io.odradek.broker.queue.rules.ShareRules;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.PartitionRead;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -31,6 +33,11 @@ final class Deliveries {
     private final StateWriter writer;
     private final Surveyor surveyor;
     private final DeadLetters letters;
+    private final Runnable changed;
+    private final Impatience reader = new Impatience();
+
+    /** What is to be delivered next is on its way from the disk. */
+    private boolean bringing;
 
     /** Nothing is delivered before this write is done. */
     private long confirmation;
@@ -60,6 +67,7 @@ final class Deliveries {
         this.partition = key.partitionKey();
         this.leaderEpoch = kept.leaderEpoch();
         this.ledger = ledger;
+        this.changed = listener::changed;
         this.writer = new StateWriter(tools, key, kept.stateEpoch(), leaderEpoch, ledger, listener);
         this.surveyor = new Surveyor(tools, partition, leaderEpoch, ledger, Surveyor.Role.LEADER, listener::changed);
         this.letters = new DeadLetters(tools, key, topic, leaderEpoch, ledger, listener::changed);
@@ -122,7 +130,7 @@ final class Deliveries {
     }
 
     boolean canDeliver(ShareRules rules) {
-        return writer.isWritten(confirmation) && ledger.room(rules) > 0;
+        return !bringing && writer.isWritten(confirmation) && ledger.room(rules) > 0;
     }
 
     boolean isAtRest() {
@@ -145,8 +153,10 @@ final class Deliveries {
                 break;
             }
             int bytesMax = slices.isEmpty() ? left.bytes() : Math.min(left.bytes(), Slices.JOINED_BYTES_MAX - bytes);
-            PartitionRead read = tools.replicas()
-                    .readBetween(partition, leaderEpoch, next.first(), next.last(), bytesMax, left.anyway());
+            @Nullable PartitionRead read = read(next, bytesMax, left.anyway());
+            if (read == null) {
+                break;
+            }
             @Nullable LogSlice slice = read.slice();
             if (slice == null) {
                 if (isGone(next, read, left)) {
@@ -167,6 +177,21 @@ final class Deliveries {
                     : left.less(more.stream().mapToLong(Span::size).sum(), slice.sizeInBytes());
         }
         return taken(slices, acquired, unchecked);
+    }
+
+    /** Null where the disk is needed first: who waits is woken after that. */
+    private @Nullable PartitionRead read(Span<?> records, int bytesMax, boolean anyway) {
+        try {
+            return tools.replicas()
+                    .readBetween(partition, leaderEpoch, records.first(), records.last(), bytesMax, anyway, reader);
+        } catch (ColdRead cold) {
+            bringing = true;
+            tools.replicas().bring(cold, () -> {
+                bringing = false;
+                changed.run();
+            });
+            return null;
+        }
     }
 
     /** Whether nothing was read because retention or compaction has taken the records; the ledger knows it then. */

@@ -10,6 +10,8 @@ import io.odradek.broker.queue.rules.ShareRules;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -43,6 +45,7 @@ final class SharePartition implements StateWriter.Listener {
     private final Set<Taker> takers = new LinkedHashSet<>();
     private final SequencedSet<Taker> waiting = new LinkedHashSet<>();
     private final Pauses pauses = new Pauses();
+    private final Impatience reader = new Impatience();
     private Standby.@Nullable Ready ready;
     private @Nullable Deliveries deliveries;
     private ClusterImage rulesOf;
@@ -96,9 +99,15 @@ final class SharePartition implements StateWriter.Listener {
             }
             return;
         }
-        OptionalLong start = outcome.error() != ErrorCode.NONE
-                ? OptionalLong.empty()
-                : kept.startOffset() == ShareState.UNBEGUN ? chooseStart() : OptionalLong.of(kept.startOffset());
+        OptionalLong start;
+        try {
+            start = outcome.error() != ErrorCode.NONE
+                    ? OptionalLong.empty()
+                    : kept.startOffset() == ShareState.UNBEGUN ? chooseStart() : OptionalLong.of(kept.startOffset());
+        } catch (ColdRead cold) {
+            tools.replicas().bring(cold, () -> loaded(outcome));
+            return;
+        }
         if (start.isEmpty()) {
             Shard.Timer _ = tools.after(pauses.nextMs(), this::load);
             return;
@@ -112,7 +121,7 @@ final class SharePartition implements StateWriter.Listener {
     }
 
     /** By {@code share.auto.offset.reset}; empty while it cannot be told. */
-    private OptionalLong chooseStart() {
+    private OptionalLong chooseStart() throws ColdRead {
         @Nullable PartitionAccess led = tools.replicas().access(partition);
         if (led == null || !led.replica().watermarkIsCurrent()) {
             return OptionalLong.empty();
@@ -124,8 +133,8 @@ final class SharePartition implements StateWriter.Listener {
             return OptionalLong.of(rules.start().earliest() ? led.log().logStartOffset() : end);
         }
         try {
-            return OptionalLong.of(led.log()
-                    .firstAtOrAfter(Math.max(0, tools.shard().wallClockMs() - ago.toMillis()))
+            long sinceMs = Math.max(0, tools.shard().wallClockMs() - ago.toMillis());
+            return OptionalLong.of(reader.look(() -> led.log().firstAtOrAfter(sinceMs))
                     .map(found -> Math.min(end, found.offset()))
                     .orElse(end));
         } catch (LogException e) {

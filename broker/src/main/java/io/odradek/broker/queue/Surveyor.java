@@ -8,6 +8,7 @@ import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.FetchWatch.Order;
 import io.odradek.broker.replica.partition.PartitionRead;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.io.ColdRead;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.shard.Shard;
@@ -89,7 +90,15 @@ final class Surveyor implements FetchWatch.Subscriber {
         if (busy || waiting || !ledger.wantsSurvey(rules)) {
             return;
         }
-        long from = ledger.surveyed();
+        try {
+            readFrom(ledger.surveyed());
+        } catch (ColdRead cold) {
+            busy = true;
+            tools.replicas().bring(cold, this::goOn);
+        }
+    }
+
+    private void readFrom(long from) throws ColdRead {
         PartitionRead read = tools.replicas()
                 .read(new Order(watch, Order.Kind.CONSUMER, from, leaderEpoch, -1, -1, role.bytes, true, false));
         @Nullable LogSlice slice = read.slice();
@@ -158,10 +167,12 @@ final class Surveyor implements FetchWatch.Subscriber {
 
     private void pause(long ms) {
         busy = true;
-        Shard.Timer _ = tools.after(ms, () -> {
-            busy = false;
-            changed.run();
-        });
+        Shard.Timer _ = tools.after(ms, this::goOn);
+    }
+
+    private void goOn() {
+        busy = false;
+        changed.run();
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.store.FutureLog;
 import io.odradek.broker.replica.store.FutureLogs;
 import io.odradek.broker.replica.store.LogDirectory;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
@@ -37,6 +39,7 @@ final class DirectoryMove {
     private long bytes;
     private boolean cancelled;
     private boolean over;
+    private final Impatience reader = new Impatience();
 
     /** Who knows the replicas of the shard. */
     interface Owner {
@@ -174,7 +177,7 @@ final class DirectoryMove {
 
     private void copy(PartitionLog source, FutureLog copy, long committed) {
         try {
-            ReadOutcome read = source.read(end, PIECE_BYTES, committed, true);
+            ReadOutcome read = reader.look(() -> source.read(end, PIECE_BYTES, committed, true));
             if (read instanceof LogSlice slice) {
                 long now = shard.wallClockMs();
                 disk(() -> {
@@ -185,6 +188,8 @@ final class DirectoryMove {
             } else {
                 later();
             }
+        } catch (ColdRead cold) {
+            shard.disk().bring(cold, this::step);
         } catch (LogException e) {
             shard.disk().logFailed(partition.access(), e);
             giveUp();

@@ -2,12 +2,13 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -17,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the logs of one shard between its other work: a few logs at a time, or one segment that nobody has looked at since the
- * start, for its file has to be opened. Confined to the shard.
+ * Measures the logs of one shard between its other work: a few logs at a time. A segment that nobody has looked at since the
+ * start is brought by an I/O thread. Confined to the shard.
  *
  * @param <T> what is told of each
  */
@@ -33,6 +34,7 @@ public final class ReplicaSizes<T> {
     private final ShardReplicas part;
     private final BiFunction<PartitionAccess, Long, T> told;
     private final ArrayDeque<PartitionKey> left = new ArrayDeque<>();
+    private final Impatience reader = new Impatience();
     private final List<T> found = new ArrayList<>();
     private final CompletableFuture<List<T>> done = new CompletableFuture<>();
 
@@ -88,26 +90,27 @@ public final class ReplicaSizes<T> {
             if (replica == null) {
                 continue;
             }
-            OptionalLong known = size(replica, 0);
-            OptionalLong size = known.isPresent() ? known : size(replica, 1);
-            size.ifPresentOrElse(bytes -> found.add(told.apply(replica, bytes)), () -> left.addFirst(key));
-            if (known.isEmpty()) {
-                break;
+            try {
+                found.add(told.apply(replica, size(replica)));
+            } catch (ColdRead cold) {
+                left.addFirst(key);
+                part.bring(cold, () -> later(this::goOn));
+                return;
             }
         }
         later(this::goOn);
     }
 
-    private static OptionalLong size(PartitionAccess replica, int openedMost) {
+    private long size(PartitionAccess replica) throws ColdRead {
         try {
-            return replica.log().sizeInBytes(openedMost);
+            return reader.look(replica.log()::sizeInBytes);
         } catch (LogException e) {
             LOG.debug(
                     "The size of {}-{} cannot be told.",
                     replica.topic(),
                     replica.key().partition(),
                     e);
-            return OptionalLong.of(UNKNOWN);
+            return UNKNOWN;
         }
     }
 }

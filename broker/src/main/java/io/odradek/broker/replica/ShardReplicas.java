@@ -38,6 +38,8 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.Repacking;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
@@ -212,7 +214,13 @@ public final class ShardReplicas {
         return new PartitionKey(watch.topicId(), watch.partition());
     }
 
-    public PartitionRead read(FetchWatch.Order order) {
+    /** See {@link ShardDisk#bring}. */
+    public void bring(ColdRead cold, Runnable again) {
+        shard.disk().bring(cold, again);
+    }
+
+    /** @throws ColdRead for a consumer, which asks again once that is brought; a follower is told by news */
+    public PartitionRead read(FetchWatch.Order order) throws ColdRead {
         PartitionKey key = keyOf(order.watch());
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
@@ -224,11 +232,12 @@ public final class ShardReplicas {
 
     /** See {@link HostedPartition#readBetween}. */
     public PartitionRead readBetween(
-            PartitionKey key, int leaderEpoch, long first, long last, int bytesMax, boolean anyway) {
+            PartitionKey key, int leaderEpoch, long first, long last, int bytesMax, boolean anyway, Impatience reader)
+            throws ColdRead {
         @Nullable AssignedPartition assigned = partitions.get(key);
         return assigned == null || assigned.hosted == null
                 ? PartitionRead.failed(unavailable(assigned), -1, -1)
-                : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, anyway);
+                : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, anyway, reader);
     }
 
     /** A follower's progress, told between orders. */
@@ -338,7 +347,7 @@ public final class ShardReplicas {
     void retainAll() {
         for (AssignedPartition assigned : partitions.all()) {
             if (assigned.hosted != null) {
-                assigned.hosted.retain(assigned.settings.retention());
+                assigned.hosted.retain(() -> assigned.settings.retention());
                 assigned.hosted.log().expireProducers(shard.wallClockMs());
             }
         }

@@ -36,6 +36,8 @@ final class FetchSessionTest {
     private static final int CONSUMER = -1;
     private static final int LONG_MS = 10_000;
     private static final int ROOM = 1 << 20;
+    private static final int BATCH_BYTES = 100_000;
+    private static final int TWO_BATCHES = 250_000;
 
     private TwoShards broker;
     private @Nullable FetchSession session;
@@ -519,5 +521,72 @@ final class FetchSessionTest {
                 Objects.requireNonNull(asked.partitions().get(b))
                         .divergingEpoch()
                         .endOffset());
+    }
+
+    // ------------------------------------------------------------------ what the page cache lacks
+
+    /** Three batches each, of which a fetch with {@link #TWO_BATCHES} has to find the second's end. */
+    private void writeLongAgo(int... partitions) {
+        for (int partition : partitions) {
+            for (int i = 0; i < 3; i++) {
+                broker.appendOnly(TOPIC, partition, BATCH_BYTES);
+            }
+        }
+        broker.coolDown();
+    }
+
+    @Test
+    void aConsumerThatDoesNotWaitIsSentColdRecordsAllTheSame() {
+        writeLongAgo(a, b, far);
+        Asked asked = new Fetch()
+                .waitMs(0)
+                .minBytes(0)
+                .from(partition(a, 0, TWO_BATCHES), partition(b, 2, TWO_BATCHES), partition(far, 0, TWO_BATCHES))
+                .send();
+        assertEquals(Map.of(a, List.of(0L, 1L), b, List.of(2L), far, List.of(0L, 1L)), asked.batches());
+    }
+
+    @Test
+    void coldPartitionsShareTheRoomOfAnAnswer() {
+        writeLongAgo(a, b);
+        Asked asked = new Fetch()
+                .maxBytes(TWO_BATCHES + BATCH_BYTES)
+                .from(partition(a, 0, TWO_BATCHES), partition(b, 0, TWO_BATCHES))
+                .send();
+        assertEquals(Map.of(a, List.of(0L, 1L), b, List.of(0L)), asked.batches());
+    }
+
+    @Test
+    void aSessionThatEndsWhileTheDiskIsReadReadsNoMore() {
+        writeLongAgo(a, far);
+        broker.diskSticks();
+        Asked asked = new Fetch()
+                .from(partition(a, 0, TWO_BATCHES), partition(far, 0, TWO_BATCHES))
+                .send();
+        session().close();
+        assertEquals(Map.of(), asked.batches());
+        long fetched = broker.fetched();
+        broker.diskGoesOn();
+        assertEquals(fetched, broker.fetched());
+    }
+
+    @Test
+    void aFollowerIsSentNewRecordsWhileOldOnesComeFromTheDisk() {
+        broker.topics(List.of(1, FOLLOWER), TOPIC);
+        writeLongAgo(a);
+        broker.diskSticks();
+        new Fetch()
+                .follower()
+                .waitMs(0)
+                .from(partition(a, 0, TWO_BATCHES), at(b, 0))
+                .send();
+        Asked first = new Fetch().follower().send();
+        broker.append(TOPIC, b);
+        assertEquals(List.of(0L), first.batches().get(b));
+
+        Asked second = new Fetch().follower().send();
+        assertTrue(!second.isAnswered());
+        broker.diskGoesOn();
+        assertEquals(Map.of(a, List.of(0L, 1L)), second.batches());
     }
 }

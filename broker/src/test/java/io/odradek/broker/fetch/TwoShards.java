@@ -1,6 +1,7 @@
 package io.odradek.broker.fetch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.LogDirs;
@@ -32,8 +33,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePVector;
 
 /**
@@ -54,17 +57,22 @@ final class TwoShards {
     private final UUID incarnation = new UUID(1, 1);
     private final ReplicaService service;
     private final FetchSessions sessions;
+    private final SimDisk disk = new SimDisk(new SplittableRandom(1));
     private int partitionEpoch;
+    private boolean onIoThread;
+
+    /** What waits for the disk while that is stuck; null while it is not. */
+    private @Nullable List<Runnable> stuck;
 
     TwoShards() throws IOException {
-        SimDisk disk = new SimDisk(new SplittableRandom(1));
+        disk.onColdRead(file -> assertTrue(onIoThread, () -> "a shard waits for " + file));
         disk.createDirectories(LOGS);
         BrokerConfig config = BrokerConfig.of(Map.of("log.flush.policy", "page-cache"));
         var ground = new ReplicaGround(
                 disk,
                 shards,
                 here,
-                here::execute,
+                this::io,
                 new FakeTransport(),
                 (host, _, _, _) -> {
                     throw new AssertionError("a leader connects to " + host);
@@ -78,8 +86,47 @@ final class TwoShards {
                 ReplicaSettings.of(config, 1, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30)),
                 TopicConfigs.ofBroker(config.given(), 1));
         view.addListener(service);
-        sessions = new FetchSessions(0, service, view, new SplittableRandom(2), here::execute, 100, 1 << 20);
+        sessions = new FetchSessions(0, service, view, new SplittableRandom(2), this::io, 100, 1 << 20);
         publish(List.of());
+    }
+
+    private void io(Runnable task) {
+        if (stuck != null) {
+            stuck.add(task);
+            return;
+        }
+        here.execute(() -> {
+            onIoThread = true;
+            task.run();
+            onIoThread = false;
+        });
+    }
+
+    /** How often partitions were read for fetches. */
+    long fetched() {
+        return service.replicas(0)
+                .traffic()
+                .sums()
+                .plus(service.replicas(1).traffic().sums())
+                .fetches();
+    }
+
+    /** Time passes, and the page cache forgets everything. */
+    void coolDown() {
+        advanceMs(5_000);
+        disk.dropCaches();
+    }
+
+    /** I/O threads do nothing until {@link #diskGoesOn}. */
+    void diskSticks() {
+        stuck = new ArrayList<>();
+    }
+
+    void diskGoesOn() {
+        List<Runnable> waited = Objects.requireNonNull(stuck);
+        stuck = null;
+        waited.forEach(this::io);
+        run();
     }
 
     /** The sessions of the first shard. */
@@ -170,8 +217,12 @@ final class TwoShards {
 
     /** The same, once its shard runs. */
     int appendOnly(String topic, int partition) {
+        return appendOnly(topic, partition, 10);
+    }
+
+    int appendOnly(String topic, int partition, int valueBytes) {
         BatchBuilder builder = new BatchBuilder();
-        builder.add(1000, null, ByteBuffer.allocate(10));
+        builder.add(1000, null, ByteBuffer.allocate(valueBytes));
         ByteBuffer records = builder.build();
         int bytes = records.remaining();
         AppendBatch batch =

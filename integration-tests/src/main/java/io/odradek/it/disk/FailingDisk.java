@@ -103,6 +103,11 @@ public final class FailingDisk implements Disk {
         }
 
         @Override
+        public boolean isCached(long position, int bytes) {
+            return real.isCached(position, bytes);
+        }
+
+        @Override
         public void write(ByteBuffer src, long position) throws IOException {
             check(path);
             real.write(src, position);

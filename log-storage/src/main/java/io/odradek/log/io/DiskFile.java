@@ -16,6 +16,14 @@ public interface DiskFile extends AutoCloseable {
      */
     int read(ByteBuffer dst, long position) throws IOException;
 
+    /**
+     * Whether to read these bytes, as far as the file has them, would not wait for the disk; true where that cannot be
+     * told. Only for the one owner: nobody may shorten the file meanwhile.
+     */
+    default boolean isCached(long position, int bytes) {
+        return true;
+    }
+
     /** Writes every remaining byte of {@code src}. */
     void write(ByteBuffer src, long position) throws IOException;
 

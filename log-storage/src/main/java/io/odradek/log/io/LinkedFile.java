@@ -83,6 +83,11 @@ final class LinkedFile implements DiskFile {
     }
 
     @Override
+    public boolean isCached(long position, int bytes) {
+        return current().isCached(position, bytes);
+    }
+
+    @Override
     public long size() throws IOException {
         DiskFile copy = own;
         return copy != null ? copy.size() : Math.min(length, shared.size());

@@ -1,6 +1,8 @@
 package io.odradek.log.io;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -38,6 +40,20 @@ final class NioFile implements DiskFile {
             return channel.read(dst, position);
         } catch (IOException e) {
             throw named(e, "read at position " + position);
+        }
+    }
+
+    /** Asks by {@code mincore}, of a mapping that is never touched. */
+    @Override
+    public boolean isCached(long position, int bytes) {
+        try (Arena arena = Arena.ofConfined()) {
+            // To map beyond its end would make the file longer.
+            long there = Math.min(bytes, channel.size() - position);
+            return there <= 0
+                    || channel.map(FileChannel.MapMode.READ_ONLY, position, there, arena)
+                            .isLoaded();
+        } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
+            return true;
         }
     }
 

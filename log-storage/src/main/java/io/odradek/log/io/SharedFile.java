@@ -14,6 +14,9 @@ public final class SharedFile {
     private final DiskFile file;
     private final AtomicInteger holders = new AtomicInteger(1);
 
+    /** Confined to its owner. */
+    private boolean cacheIsUnknown;
+
     /** The caller is the first holder. */
     public SharedFile(DiskFile file) {
         this.file = file;
@@ -21,6 +24,16 @@ public final class SharedFile {
 
     public DiskFile file() {
         return file;
+    }
+
+    /** See {@link DiskFile#isCached}. For its owner. */
+    boolean isCached(long position, int bytes) {
+        return cacheIsUnknown || file.isCached(position, bytes);
+    }
+
+    /** From now on it counts as cached, for to ask does not help. For its owner. */
+    void neverSeemsWarm() {
+        cacheIsUnknown = true;
     }
 
     /** Only by somebody who knows that a holder exists. */

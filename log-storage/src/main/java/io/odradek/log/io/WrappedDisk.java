@@ -95,6 +95,11 @@ public abstract class WrappedDisk implements Disk {
         }
 
         @Override
+        public boolean isCached(long position, int bytes) {
+            return real.isCached(position, bytes);
+        }
+
+        @Override
         public void write(ByteBuffer src, long position) throws IOException {
             real.write(src, position);
         }

@@ -32,13 +32,14 @@ final class CleanLook {
         long decided = Math.min(highWatermark, parts.producers.firstUndecidedOffset());
         long limit = Math.min(decided, parts.offsets.flushed());
         List<CleanPlan.Sealed> sealed = new ArrayList<>();
-        long oldestDirtyMs = -1;
         for (int i = 0; i + 1 < parts.segments.count(); i++) {
-            CleanPlan.Sealed next = parts.segments.sealed(i, interval);
-            if (overdue && oldestDirtyMs < 0 && next.endOffset() > from) {
+            sealed.add(parts.segments.sealed(i, interval));
+        }
+        long oldestDirtyMs = -1;
+        for (int i = 0; overdue && oldestDirtyMs < 0 && i < sealed.size(); i++) {
+            if (sealed.get(i).endOffset() > from) {
                 oldestDirtyMs = parts.segments.get(i, interval).firstTimestamp();
             }
-            sealed.add(next);
         }
         CleanPlan.Decision decision = CleanPlan.decide(sealed, from, limit, oldestDirtyMs, rules, nowMs);
         if (decision instanceof CleanPlan.NotYet(long again) && activeMs >= 0) {

@@ -186,6 +186,9 @@ public final class Cleaning {
                 return null;
             }
             Group next = groupFrom(first);
+            for (int i = 0; i < next.bases.size(); i++) {
+                var _ = parts.segments.get(first + i, interval()); // A cold one ends this before any is held.
+            }
             List<SourceFile> sources = new ArrayList<>();
             for (int i = 0; i < next.bases.size(); i++) {
                 sources.add(source(first + i));

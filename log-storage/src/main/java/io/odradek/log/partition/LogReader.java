@@ -129,15 +129,9 @@ final class LogReader {
         if (end <= start) {
             return new ReadOutcome.Empty(offset);
         }
-        long next = nextOffset(segment, end, Math.min(limitOffset, segment.nextOffset()));
+        long next = end == segment.sizeInBytes()
+                ? segment.nextOffset()
+                : segment.offsetAt(end, Math.min(limitOffset, segment.nextOffset()));
         return new LogSlice(segment.sharedFile().retain(), start, end - start, offset, next);
-    }
-
-    private static long nextOffset(Segment segment, int end, long atSegmentEnd) throws IOException {
-        if (end == segment.sizeInBytes()) {
-            return segment.nextOffset();
-        }
-        HeaderScan following = segment.headersFrom(end);
-        return following.next() ? following.header().baseOffset() : atSegmentEnd;
     }
 }

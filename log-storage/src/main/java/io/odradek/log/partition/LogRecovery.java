@@ -72,6 +72,7 @@ final class LogRecovery {
         LogRecovery recovery = new LogRecovery(disk, directory, config, info, journal, nowMs);
         try {
             LogParts opened = recovery.run();
+            var _ = opened.segments.active().firstTimestamp(); // An append reads nothing.
             opened.segments.closeHandles();
             return opened;
         } catch (IOException | RuntimeException e) {

@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.io.Impatience;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.SoundScan;
 import java.io.IOException;
@@ -42,6 +43,11 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
     /** The offset to read next. */
     public long nextOffset() {
         return nextOffset;
+    }
+
+    /** Whether the page cache lacks some of it. Within {@link Impatience#look}; false elsewhere. */
+    public boolean isCold() {
+        return Impatience.isCold(file, position, sizeInBytes);
     }
 
     /** Copies the slice into {@code target}, which must have room; returns the bytes copied. */

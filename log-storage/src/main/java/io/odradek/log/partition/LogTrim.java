@@ -97,6 +97,7 @@ final class LogTrim {
         long end = end();
         parts.offsets.truncatedTo(end);
         parts.epochs.truncateTo(end);
+        var _ = parts.segments.active().firstTimestamp(); // An append reads nothing.
         // A new leader has its followers cut a few batches, while everyone waits.
         if (!parts.producers.rollBack(end)) {
             long from = parts.snapshots.loadAtMost(end, parts.producers);
@@ -151,9 +152,9 @@ final class LogTrim {
                     var _ = FullDisk.allows(() -> roll.rollToDelete(nowMs));
                 }
                 while (parts.segments.count() > 1 && parts.segments.baseOffset(1) <= offset) {
-                    parts.dirty.sealed.remove(parts.segments.get(0, interval()));
                     gone.add(parts.segments.removeFirst(open));
                 }
+                parts.dirty.sealed.removeAll(open);
                 parts.snapshots.deleteBelow(parts.segments.baseOffset(0), gone);
             } catch (IOException e) {
                 throw parts.health.failed(e, "advance the start of");

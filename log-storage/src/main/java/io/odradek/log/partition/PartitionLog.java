@@ -21,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #flushedOffset} has passed it. Appends are all or nothing. An {@link LogException} says by
  * its category what is left: {@code FULL} changed nothing, {@code FAILED} and {@code CORRUPT} end
  * the use of this log.
+ *
+ * <p>Reads, lookups, sizes and the looks of retention and compaction may wait for the disk. A shard runs them within
+ * {@link io.odradek.log.io.Impatience#look}.
  */
 public final class PartitionLog {
 
@@ -204,17 +206,9 @@ public final class PartitionLog {
 
     /** The bytes of all segments' batches. Opens those not yet looked at. */
     public long sizeInBytes() throws LogException {
-        return sizeInBytes(Integer.MAX_VALUE).orElseThrow();
-    }
-
-    /**
-     * The same; empty where more than {@code openedMost} segments would have to be opened for it. Those that were are known
-     * the next time.
-     */
-    public OptionalLong sizeInBytes(int openedMost) throws LogException {
         parts.health.requireUsable();
         try {
-            return segments.sizeInBytes(parts.config.indexIntervalBytes(), openedMost);
+            return segments.sizeInBytes(parts.config.indexIntervalBytes());
         } catch (IOException e) {
             throw parts.health.failed(e, "measure");
         }

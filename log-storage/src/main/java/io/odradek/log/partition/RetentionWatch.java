@@ -1,6 +1,5 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.segment.Segment;
 import java.io.IOException;
 
 /**
@@ -26,7 +25,7 @@ final class RetentionWatch {
                 && segments.endOffset(due) <= highWatermark
                 && segments.endOffset(due) > segments.baseOffset(due)) {
             if (retention.maxBytes() >= 0) {
-                rest -= segments.get(due, indexIntervalBytes).sizeInBytes();
+                rest -= segments.sizeInBytes(due, indexIntervalBytes);
             }
             if (!retention.isTooMuch(rest) && !isTooOld(segments, due, retention, nowMs, indexIntervalBytes)) {
                 break;
@@ -53,8 +52,9 @@ final class RetentionWatch {
         if (sealed && base == oldestBase && end == oldestEnd) {
             return oldestYoungestMs;
         }
-        Segment segment = segments.get(i, indexIntervalBytes);
-        long youngest = segment.maxTimestamp() < 0 ? segment.writtenMs().orElse(nowMs) : segment.maxTimestamp();
+        long stamped = segments.maxTimestamp(i, indexIntervalBytes);
+        long youngest =
+                stamped < 0 ? segments.get(i, indexIntervalBytes).writtenMs().orElse(nowMs) : stamped;
         if (sealed) {
             oldestBase = base;
             oldestEnd = end;

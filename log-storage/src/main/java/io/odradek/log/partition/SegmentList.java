@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.segment.AbortedIndex;
 import io.odradek.log.segment.Segment;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +30,9 @@ final class SegmentList {
 
         /** Whether it is known that no aborted transaction ends in it; of no account once open. */
         boolean abortsNothing;
+
+        /** Whether it can be opened without waiting for the disk. Set by I/O threads, too. */
+        volatile boolean brought;
 
         Entry(long baseOffset, @Nullable Segment segment) {
             this.baseOffset = baseOffset;
@@ -90,7 +93,15 @@ final class SegmentList {
         Entry entry = entries.get(i);
         Segment segment = entry.segment;
         if (segment == null) {
-            segment = Segment.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes);
+            if (!entry.brought) {
+                Impatience.putOff(() -> {
+                    Segment.bring(disk, directory, entry.baseOffset);
+                    entry.brought = true;
+                });
+            }
+            entry.brought = false;
+            segment = Impatience.whole(
+                    () -> Segment.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
             entry.segment = segment;
         }
         return segment;
@@ -114,23 +125,21 @@ final class SegmentList {
 
     /** The bytes of all batches. Opens the segments that were not looked at yet. */
     long sizeInBytes(int indexIntervalBytes) throws IOException {
-        return sizeInBytes(indexIntervalBytes, Integer.MAX_VALUE).orElseThrow();
+        long bytes = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            bytes += sizeInBytes(i, indexIntervalBytes);
+        }
+        return bytes;
     }
 
-    /**
-     * The same; empty where more than {@code openedMost} segments would have to be opened for it, which were
-     * not looked at yet. Those that were opened are known the next time.
-     */
-    OptionalLong sizeInBytes(int indexIntervalBytes, int openedMost) throws IOException {
-        long bytes = active().sizeInBytes();
-        int opened = 0;
-        for (int i = 0; i + 1 < entries.size(); i++) {
-            if (entries.get(i).facts == null && opened++ == openedMost) {
-                return OptionalLong.empty();
-            }
-            bytes += sealed(i, indexIntervalBytes).bytes();
-        }
-        return OptionalLong.of(bytes);
+    /** Of one segment, which is not left open for it. */
+    long sizeInBytes(int i, int indexIntervalBytes) throws IOException {
+        return i + 1 < entries.size() ? sealed(i, indexIntervalBytes).bytes() : active().sizeInBytes();
+    }
+
+    /** Of one segment, which is not left open for it. */
+    long maxTimestamp(int i, int indexIntervalBytes) throws IOException {
+        return i + 1 < entries.size() ? sealed(i, indexIntervalBytes).maxTimestamp() : active().maxTimestamp();
     }
 
     /** What is known of a segment that takes no more; looked up once, and remembered. */
@@ -139,20 +148,20 @@ final class SegmentList {
         CleanPlan.@Nullable Sealed known = entry.facts;
         if (known == null) {
             boolean open = entry.segment != null;
-            Segment segment = get(i, indexIntervalBytes);
-            known = new CleanPlan.Sealed(
-                    entry.baseOffset,
-                    endOffset(i),
-                    segment.sizeInBytes(),
-                    segment.indexBytes(),
-                    segment.maxTimestamp());
+            known = facts(i, get(i, indexIntervalBytes));
             entry.facts = known;
+            Impatience.progressed();
             if (!open) {
                 closed(entry);
                 entry.segment = null;
             }
         }
         return known;
+    }
+
+    private CleanPlan.Sealed facts(int i, Segment segment) {
+        return new CleanPlan.Sealed(
+                baseOffset(i), endOffset(i), segment.sizeInBytes(), segment.indexBytes(), segment.maxTimestamp());
     }
 
     /**
@@ -270,11 +279,13 @@ final class SegmentList {
         }
     }
 
-    /** Gives up sealed segments' handles, and what is kept in memory of them. */
+    /** Gives up sealed segments' handles, and what is kept in memory of them but their facts. */
     void forgetSealed(List<Segment> except) throws IOException {
-        for (Entry entry : entries.subList(0, entries.size() - 1)) {
+        for (int i = 0; i + 1 < entries.size(); i++) {
+            Entry entry = entries.get(i);
             Segment segment = entry.segment;
             if (segment != null && !except.contains(segment)) {
+                entry.facts = facts(i, segment);
                 segment.closeHandles();
                 entry.segment = null;
             }

@@ -33,10 +33,10 @@ final class TimeLookup {
     Optional<TimestampedOffset> firstReaching(long timestamp, long startOffset, int indexIntervalBytes)
             throws IOException {
         for (int i = Math.max(0, segments.floor(startOffset)); i < segments.count(); i++) {
-            Segment segment = segments.get(i, indexIntervalBytes);
-            if (segment.maxTimestamp() < timestamp) {
+            if (segments.maxTimestamp(i, indexIntervalBytes) < timestamp) {
                 continue;
             }
+            Segment segment = segments.get(i, indexIntervalBytes);
             HeaderScan headers = segment.headersReaching(timestamp, startOffset);
             while (headers.next()) {
                 RecordBatchView batch = headers.header();
@@ -55,11 +55,10 @@ final class TimeLookup {
     /** See {@link PartitionLog#firstAppendedAfter}. */
     Optional<TimestampedOffset> firstAppendedAfter(long timeMs, long from, int indexIntervalBytes) throws IOException {
         for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
-            Segment segment = segments.get(i, indexIntervalBytes);
-            if (segment.maxTimestamp() <= timeMs) {
+            if (segments.maxTimestamp(i, indexIntervalBytes) <= timeMs) {
                 continue;
             }
-            HeaderScan headers = segment.headersReaching(timeMs + 1, from);
+            HeaderScan headers = segments.get(i, indexIntervalBytes).headersReaching(timeMs + 1, from);
             while (headers.next()) {
                 RecordBatchView batch = headers.header();
                 if (batch.maxTimestamp() > timeMs && batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
@@ -74,7 +73,7 @@ final class TimeLookup {
     Optional<TimestampedOffset> latestTimestamp(long startOffset, int indexIntervalBytes) throws IOException {
         long largest = BatchFormat.NO_TIMESTAMP;
         for (int i = 0; i < segments.count(); i++) {
-            largest = Math.max(largest, segments.get(i, indexIntervalBytes).maxTimestamp());
+            largest = Math.max(largest, segments.maxTimestamp(i, indexIntervalBytes));
         }
         return largest < 0 ? Optional.empty() : firstReaching(largest, startOffset, indexIntervalBytes);
     }
@@ -85,7 +84,7 @@ final class TimeLookup {
         for (int i = Math.max(0, segments.floor(startOffset)); i < segments.count(); i++) {
             long offset = Math.max(startOffset, segments.baseOffset(i));
             starts.add(new TimestampedOffset(
-                    offset, segments.get(i, indexIntervalBytes).maxTimestamp(), epochs.epochAt(offset)));
+                    offset, segments.maxTimestamp(i, indexIntervalBytes), epochs.epochAt(offset)));
         }
         return starts;
     }

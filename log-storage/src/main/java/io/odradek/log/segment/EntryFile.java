@@ -2,6 +2,7 @@ package io.odradek.log.segment;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.SharedFile;
 import java.io.EOFException;
@@ -21,6 +22,9 @@ final class EntryFile {
 
     private static final int TAIL_BYTES = 4096;
     private static final int PAGE_ENTRIES = 256;
+
+    /** Of the indexes that every segment has. */
+    static final int PAGE_BYTES_MAX = PAGE_ENTRIES * TimeIndex.ENTRY_BYTES;
 
     private final Disk disk;
 
@@ -159,6 +163,7 @@ final class EntryFile {
         }
         int first = entry - entry % PAGE_ENTRIES;
         int entries = Math.min(PAGE_ENTRIES, written - first);
+        Impatience.beforeRead(open(), (long) first * entryBytes, entries * entryBytes);
         ByteBuffer fresh = cached == null ? ByteBuffer.allocate(PAGE_ENTRIES * entryBytes) : cached;
         page = null;
         fresh.clear().limit(entries * entryBytes);

@@ -3,8 +3,11 @@ package io.odradek.log.segment;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.Impatience;
+import io.odradek.log.io.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the batch headers of a file from a known batch boundary, reading a few kilobytes at a time
@@ -16,6 +19,7 @@ public final class HeaderScan {
     private static final int CHUNK = 4096;
 
     private final DiskFile file;
+    private final @Nullable SharedFile ofSegment;
     private final long end;
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
     private final RecordBatchView header = new RecordBatchView();
@@ -24,7 +28,17 @@ public final class HeaderScan {
     private long next;
 
     public HeaderScan(DiskFile file, long start, long end) {
+        this(file, null, start, end);
+    }
+
+    /** Heeds the {@link Impatience} of who looks. */
+    HeaderScan(SharedFile file, long start, long end) {
+        this(file.file(), file, start, end);
+    }
+
+    private HeaderScan(DiskFile file, @Nullable SharedFile ofSegment, long start, long end) {
         this.file = file;
+        this.ofSegment = ofSegment;
         this.next = start;
         this.end = end;
         chunk.limit(0);
@@ -37,7 +51,11 @@ public final class HeaderScan {
             return false;
         }
         if (next < chunkStart || next + BatchFormat.RECORDS > chunkStart + chunk.limit()) {
-            chunk.clear().limit((int) Math.min(CHUNK, end - next));
+            int bytes = (int) Math.min(CHUNK, end - next);
+            if (ofSegment != null) {
+                Impatience.beforeRead(ofSegment, next, bytes);
+            }
+            chunk.clear().limit(bytes);
             chunkStart = next;
             while (chunk.hasRemaining()) {
                 if (file.read(chunk, chunkStart + chunk.position()) < 0) {

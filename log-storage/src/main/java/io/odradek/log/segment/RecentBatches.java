@@ -36,6 +36,16 @@ final class RecentBatches {
         return -1;
     }
 
+    /** The base offset of the batch that starts there, or -1. */
+    long offsetAt(int position) {
+        for (int i = 0; i < offsets.length; i++) {
+            if (positions[i] == position && offsets[i] >= 0) {
+                return offsets[i];
+            }
+        }
+        return -1;
+    }
+
     void clear() {
         offsets = NONE;
         positions = new int[0];

@@ -5,6 +5,7 @@ import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.SharedFile;
 import java.io.Closeable;
@@ -136,6 +137,23 @@ public final class Segment {
             }
             segment.loadMaxTimestamp();
         });
+    }
+
+    /**
+     * Brings what {@link #openSealed} reads into the system's caches: the files' names and the indexes' ends. Changes
+     * nothing, so any thread may, whatever happens to the segment meanwhile.
+     */
+    public static void bring(Disk disk, Path directory, long baseOffset) {
+        ByteBuffer end = ByteBuffer.allocate(EntryFile.PAGE_BYTES_MAX);
+        for (String suffix : SegmentFiles.OWN) {
+            try (DiskFile file = disk.open(SegmentFiles.of(directory, baseOffset, suffix), Disk.Mode.READ)) {
+                if (!suffix.equals(SegmentFiles.LOG)) {
+                    var _ = file.read(end.clear(), Math.max(0, file.size() - end.capacity()));
+                }
+            } catch (IOException e) {
+                // Most have no transaction index. Anything else is met again by whoever opens it.
+            }
+        }
     }
 
     /** Writes both indexes of a sealed segment anew. */
@@ -447,7 +465,7 @@ public final class Segment {
         if (known >= 0) {
             return known;
         }
-        HeaderScan scan = new HeaderScan(log(), offsets.positionFor(offset), size);
+        HeaderScan scan = headersFrom(offsets.positionFor(offset));
         while (scan.next()) {
             if (scan.header().lastOffset() >= offset) {
                 return (int) scan.position();
@@ -463,7 +481,7 @@ public final class Segment {
             return size;
         }
         int from = Math.max(start, offsets.positionAtMost(position));
-        HeaderScan scan = new HeaderScan(log(), from, size);
+        HeaderScan scan = headersFrom(from);
         int boundary = from;
         while (scan.next() && scan.nextPosition() <= position) {
             boundary = (int) scan.nextPosition();
@@ -471,9 +489,19 @@ public final class Segment {
         return boundary;
     }
 
+    /** The base offset of the batch at a boundary before the segment's end; {@code otherwise} where none is. */
+    public long offsetAt(int position, long otherwise) throws IOException {
+        long known = recent.offsetAt(position);
+        if (known >= 0) {
+            return known;
+        }
+        HeaderScan scan = headersFrom(position);
+        return scan.next() ? scan.header().baseOffset() : otherwise;
+    }
+
     /** A scan of the headers from a batch boundary to the segment's end. */
     public HeaderScan headersFrom(int position) throws IOException {
-        return new HeaderScan(log(), position, size);
+        return new HeaderScan(sharedFile(), position, size);
     }
 
     /** The transaction marker in the control batch at {@code position}, if it is one. */
@@ -492,6 +520,7 @@ public final class Segment {
     }
 
     private ByteBuffer readFully(long position, int bytes) throws IOException {
+        Impatience.beforeRead(sharedFile(), position, bytes);
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
         while (buffer.hasRemaining()) {
             if (log().read(buffer, position + buffer.position()) < 0) {

@@ -32,6 +32,19 @@ final class NioDiskTest extends DiskConformance {
     }
 
     @Test
+    void theSystemTellsWhatItsPageCacheHasAndTheFileStaysAsItIs() throws IOException {
+        long hole = 64 << 20;
+        try (DiskFile file = disk.open(dir.resolve("sparse"), Disk.Mode.CREATE)) {
+            file.write(ByteBuffer.allocate(100), hole);
+            assertTrue(file.isCached(hole + 10, 1 << 20));
+            assertTrue(file.isCached(2 * hole, 1));
+            assertFalse(file.isCached(hole / 2, 1), "nobody has touched it");
+            assertFalse(file.isCached(0, Integer.MAX_VALUE));
+            assertEquals(hole + 100, file.size());
+        }
+    }
+
+    @Test
     void aFullDeviceIsReportedWithTheFileAndWhatToDo() throws IOException {
         Path full = Path.of("/dev/full");
         org.junit.jupiter.api.Assumptions.assumeTrue(disk.exists(full), "/dev/full is Linux only");

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,7 @@ public final class SimDisk implements Disk {
     private boolean down;
     private int generation;
     private int inodes;
+    private Consumer<Path> coldReads = _ -> {};
     private final Map<Path, Integer> openFiles = new TreeMap<>();
 
     public SimDisk(RandomGenerator random) {
@@ -123,6 +125,24 @@ public final class SimDisk implements Disk {
         capacity = bytes;
     }
 
+    /** The page cache has nothing any more, as after a {@link #crash}. */
+    public synchronized void dropCaches() {
+        for (Object node : names.values()) {
+            if (node instanceof SimInode inode) {
+                inode.dropCache();
+            }
+        }
+    }
+
+    /** {@code told} hears of every read that waits for the platter, on the thread that waits. */
+    public synchronized void onColdRead(Consumer<Path> told) {
+        coldReads = told;
+    }
+
+    void readCold(Path file) {
+        coldReads.accept(file);
+    }
+
     /** Flips one bit of a file, on the platter and for readers. */
     public synchronized void flipBit(Path path, long bit) throws IOException {
         file(path).flipBit(bit);
@@ -154,6 +174,7 @@ public final class SimDisk implements Disk {
                 inode.crash(random);
             }
         }
+        dropCaches();
         generation++;
         openFiles.clear();
         down = false;

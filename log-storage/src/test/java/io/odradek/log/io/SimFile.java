@@ -36,8 +36,18 @@ final class SimFile implements DiskFile {
                 return dst.hasRemaining() ? -1 : 0;
             }
             int n = (int) Math.min(dst.remaining(), inode.size() - position);
+            if (inode.bring(position, n)) {
+                disk.readCold(path);
+            }
             dst.put(inode.bytes(), (int) position, n);
             return n;
+        }
+    }
+
+    @Override
+    public boolean isCached(long position, int bytes) {
+        synchronized (disk) {
+            return inode.isCached(position, bytes);
         }
     }
 

@@ -2,6 +2,7 @@ package io.odradek.log.io;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.random.RandomGenerator;
 final class SimInode {
 
     static final int SECTOR = 512;
+    private static final int PAGE = 4096;
 
     private sealed interface Change {}
 
@@ -37,6 +39,9 @@ final class SimInode {
     private byte[] platter = new byte[0];
     private int platterSize;
     private List<Change> unsynced = new ArrayList<>();
+
+    /** Pages that the page cache lacks. */
+    private final BitSet cold = new BitSet();
 
     SimInode(int number) {
         this.number = number;
@@ -72,12 +77,29 @@ final class SimInode {
         return now;
     }
 
+    void dropCache() {
+        cold.set(0, Math.ceilDiv(size, PAGE));
+    }
+
+    boolean isCached(long position, int bytes) {
+        int next = cold.nextSetBit((int) (position / PAGE));
+        return position >= size || next < 0 || (long) next * PAGE >= Math.min(size, position + bytes);
+    }
+
+    /** Returns whether any of it was not in the page cache. */
+    boolean bring(long position, int bytes) {
+        boolean cached = isCached(position, bytes);
+        cold.clear((int) (position / PAGE), (int) Math.ceilDiv(position + bytes, PAGE));
+        return !cached;
+    }
+
     int unsyncedChanges() {
         return unsynced.size();
     }
 
     void write(long position, byte[] bytes) {
         unsynced.add(new Write(position, bytes));
+        var _ = bring(position, bytes.length);
         now = put(now, size, position, bytes, 0, bytes.length);
         size = (int) Math.max(size, position + bytes.length);
     }

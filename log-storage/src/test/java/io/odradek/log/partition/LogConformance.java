@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** What a log does on every disk. */
@@ -116,22 +115,6 @@ abstract class LogConformance {
         assertEquals(1, retained(log, new Retention(-1, 0), end, 0));
         assertEquals(end, log.logStartOffset());
         log.close(true);
-    }
-
-    @Test
-    void itsSizeIsMeasuredASegmentAtATime() throws IOException {
-        PartitionLog log = fill(open(), 100, 1);
-        long bytes = log.sizeInBytes();
-        long end = log.logEndOffset();
-        log.close(true);
-        PartitionLog again = open(new OpenInfo(true, end, 0));
-        int asked = 1;
-        while (again.sizeInBytes(1).isEmpty()) {
-            asked++;
-        }
-        assertEquals(again.segmentCount() - 1, asked); // All but the active one, which is open.
-        assertEquals(OptionalLong.of(bytes), again.sizeInBytes(0));
-        again.close(true);
     }
 
     @Test

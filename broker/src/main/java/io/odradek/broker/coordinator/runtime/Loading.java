@@ -1,5 +1,7 @@
 package io.odradek.broker.coordinator.runtime;
 
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.ReadOutcome;
@@ -43,6 +45,7 @@ final class Loading<S extends ReplicatedState> {
     private final CoordinatorKind<S> kind;
     private final int chunkBytes;
     private final S machine;
+    private final Impatience reader = new Impatience();
     private long offset;
 
     /** Null while it rests at the end. */
@@ -99,7 +102,7 @@ final class Loading<S extends ReplicatedState> {
             return;
         }
         try {
-            switch (log.read(offset, chunkBytes)) {
+            switch (reader.look(() -> log.read(offset, chunkBytes))) {
                 case LogSlice slice -> {
                     long next = slice.nextOffset();
                     io.execute(() -> decode(slice, next));
@@ -114,6 +117,11 @@ final class Loading<S extends ReplicatedState> {
                     }
                 }
             }
+        } catch (ColdRead cold) {
+            io.execute(() -> {
+                cold.bring();
+                shard.execute(this::next);
+            });
         } catch (LogException e) {
             listener.failed("offset %d cannot be read: %s".formatted(offset, e.getMessage()));
         }

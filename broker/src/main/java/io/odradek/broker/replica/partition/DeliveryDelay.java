@@ -1,5 +1,7 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.TimestampedOffset;
 import io.odradek.log.shard.Shard;
@@ -29,6 +31,9 @@ final class DeliveryDelay {
     /** Set while the batch at {@link #visible} is known to be too young. */
     private Shard.@Nullable Timer timer;
 
+    private final Impatience reader = new Impatience();
+    private boolean bringing;
+
     /**
      * @param used told before the log is read
      * @param due told when more may be read
@@ -57,7 +62,7 @@ final class DeliveryDelay {
             close();
             visible = 0;
         }
-        if (timer == null && visible < limit) {
+        if (timer == null && !bringing && visible < limit) {
             look();
         }
         return Math.min(limit, visible);
@@ -68,7 +73,8 @@ final class DeliveryDelay {
         long dueIfBefore = shard.wallClockMs() - delayMs;
         used.run();
         try {
-            Optional<TimestampedOffset> young = partition.log().firstAppendedAfter(dueIfBefore, visible);
+            Optional<TimestampedOffset> young =
+                    reader.look(() -> partition.log().firstAppendedAfter(dueIfBefore, visible));
             if (young.isEmpty() || young.get().offset() >= committed) {
                 visible = committed;
             } else {
@@ -77,6 +83,12 @@ final class DeliveryDelay {
                 // The wall clock may be set meanwhile.
                 lookAgainIn(Math.min(delayMs - Math.max(0, ageMs), TimeUnit.MINUTES.toMillis(1)));
             }
+        } catch (ColdRead cold) {
+            bringing = true;
+            shard.disk().bring(cold, () -> {
+                bringing = false;
+                due.run();
+            });
         } catch (LogException e) {
             shard.disk().logFailed(partition, e);
             lookAgainIn(AGAIN_MS);

@@ -1,5 +1,7 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.shard.Shard;
 import java.util.List;
 import java.util.UUID;
@@ -108,7 +110,7 @@ public final class FetchWatch {
 
     /** The replica that is watched. Confined to its shard. */
     interface Host {
-        PartitionRead read(Order order);
+        PartitionRead read(Order order) throws ColdRead;
 
         /** How far a follower has come, told between orders. */
         void progress(FetchWatch watch, int leaderEpoch, long logEnd, long flushed);
@@ -134,6 +136,11 @@ public final class FetchWatch {
     /** There is something to read, but not before the leader's quota allows. */
     boolean held;
 
+    /** There is something to read, and an I/O thread brings it. */
+    boolean bringing;
+
+    private @Nullable Impatience impatience;
+
     /**
      * @param name what the subscriber knows the partition by
      */
@@ -147,6 +154,14 @@ public final class FetchWatch {
 
     Subscriber subscriber() {
         return subscriber;
+    }
+
+    /** Watches of idle partitions need none. */
+    Impatience impatience() {
+        if (impatience == null) {
+            impatience = new Impatience();
+        }
+        return impatience;
     }
 
     public UUID topicId() {

@@ -11,6 +11,8 @@ import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
@@ -20,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +75,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     private boolean closed;
     private boolean followerThrottled;
     private boolean inSync;
+    private boolean retaining;
 
     public HostedPartition(
             ShardTools shard,
@@ -93,7 +97,12 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         this.acks = new Acks(replica, log, shard.durability());
         this.tail = new HotTail(shared.recentWrites());
         this.watches = new Watches(
-                this, access, shard.turn(), shared.throttle(), shard.rules().readsNearby());
+                this,
+                access,
+                shard.turn(),
+                shard.disk(),
+                shared.throttle(),
+                shard.rules().readsNearby());
         this.delay =
                 new DeliveryDelay(access, shard, this::used, () -> shard.turn().queueNews(this));
         this.reads = new PartitionReads(
@@ -320,8 +329,9 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     /** The leader's log grew. */
     private void grew(long from, int bytes) {
         used();
-        tail.grew(from, bytes);
-        replica.logChanged(shard.now());
+        long now = shard.now();
+        tail.grew(from, bytes, now);
+        replica.logChanged(now);
         settle();
         flushWithTurn();
     }
@@ -366,13 +376,14 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     // ------------------------------------------------------------------ fetch
 
     @Override
-    public PartitionRead read(FetchWatch.Order order) {
+    public PartitionRead read(FetchWatch.Order order) throws ColdRead {
         return reads.read(order);
     }
 
     /** See {@link PartitionReads#between}. */
-    public PartitionRead readBetween(int leaderEpoch, long first, long last, int bytesMax, boolean anyway) {
-        return reads.between(leaderEpoch, first, last, bytesMax, anyway);
+    public PartitionRead readBetween(
+            int leaderEpoch, long first, long last, int bytesMax, boolean anyway, Impatience reader) throws ColdRead {
+        return reads.between(leaderEpoch, first, last, bytesMax, anyway, reader);
     }
 
     /** How long after its append consumers see a record. */
@@ -438,17 +449,30 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     /**
      * Drops what {@code retention} no longer keeps. Only who leads decides so, and the others
      * follow: replicas start at the same offset.
+     *
+     * @param retention asked again after a wait for the disk, for the topic may have changed it
      */
-    public void retain(Retention retention) {
-        if (!replica.isLeader() || retention.isForever()) {
+    public void retain(Supplier<Retention> retention) {
+        if (!retaining) {
+            retain(retention, new Impatience());
+        }
+    }
+
+    private void retain(Supplier<Retention> asked, Impatience reader) {
+        retaining = false;
+        Retention retention = asked.get();
+        if (closed || !replica.isLeader() || retention.isForever()) {
             return;
         }
         try {
             long start = log.logStartOffset();
-            advanceLogStart(log.startUnder(retention, replica.highWatermark(), shard.wallClockMs()));
+            advanceLogStart(reader.look(() -> log.startUnder(retention, replica.highWatermark(), shard.wallClockMs())));
             if (log.logStartOffset() > start) {
                 ReplicaReports.retained(access, start);
             }
+        } catch (ColdRead cold) {
+            retaining = true;
+            shard.disk().bringInTurn(cold, () -> retain(asked, reader));
         } catch (LogException e) {
             shard.disk().logFailed(access, e);
         }
@@ -477,8 +501,9 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         }
         used();
         traffic.copied(batches.remaining());
-        tail.grew(endBefore, batches.remaining());
-        replica.logChanged(shard.now());
+        long now = shard.now();
+        tail.grew(endBefore, batches.remaining(), now);
+        replica.logChanged(now);
         flushWithTurn();
         return true;
     }

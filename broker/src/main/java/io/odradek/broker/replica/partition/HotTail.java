@@ -3,11 +3,12 @@ package io.odradek.broker.replica.partition;
 import java.util.ArrayDeque;
 
 /**
- * From which offset on a log was written lately, so that reads find it in the page cache. What was
- * there when the process started counts as cold. Confined to its shard.
+ * What of a log was written lately. What is fresh is taken to be in the page cache, what is cold to come from the disk,
+ * as does all that was there when the process started. About the rest the system is asked. Confined to its shard.
  */
 final class HotTail {
     private static final int STEP_BYTES = 1 << 20;
+    private static final long FRESH_NANOS = 4_000_000_000L;
 
     /** Where a step of the log begins, and {@link RecentWrites#written} when it did. */
     private record Step(long offset, long written) {}
@@ -16,12 +17,24 @@ final class HotTail {
     private final ArrayDeque<Step> steps = new ArrayDeque<>(1);
     private long bytesInStep;
 
+    // Where the log ended at two moments, the newer less than half of FRESH_NANOS before the last append.
+    private long olderEnd = Long.MAX_VALUE;
+    private long olderNanos;
+    private long newerEnd = Long.MAX_VALUE;
+    private long newerNanos;
+
     HotTail(RecentWrites writes) {
         this.writes = writes;
     }
 
     /** So many bytes were appended; the log ended at {@code endBefore}. */
-    void grew(long endBefore, int bytes) {
+    void grew(long endBefore, int bytes, long nowNanos) {
+        if (endBefore < newerEnd || nowNanos - newerNanos >= FRESH_NANOS / 2) {
+            olderEnd = newerEnd;
+            olderNanos = newerNanos;
+            newerEnd = endBefore;
+            newerNanos = nowNanos;
+        }
         // A step is as old as its beginning, so that of a slow log must not last.
         if (steps.isEmpty()
                 || bytesInStep >= STEP_BYTES
@@ -32,6 +45,12 @@ final class HotTail {
         }
         bytesInStep += bytes;
         writes.wrote(bytes);
+    }
+
+    /** Whether all from {@code offset} on was written in the last seconds. */
+    boolean isFresh(long offset, long nowNanos) {
+        return (offset >= newerEnd && nowNanos - newerNanos < FRESH_NANOS)
+                || (offset >= olderEnd && nowNanos - olderNanos < FRESH_NANOS);
     }
 
     boolean isCold(long offset) {

@@ -3,11 +3,14 @@ package io.odradek.broker.replica.partition;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.Cleaning;
 import io.odradek.log.partition.CleaningStep;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,59 +75,88 @@ final class PartitionCleaning {
         return whenEnded != null;
     }
 
-    /** Whether it is worth the work. */
+    /** Whether it is worth the work. Where only the disk can tell, it may be, after all others: {@link #start} finds out. */
     CleanPlan.Decision look() {
+        try {
+            return decide(new Impatience());
+        } catch (ColdRead cold) {
+            disk.bringInTurn(cold, () -> {});
+            return new CleanPlan.Clean(0, 0, 0);
+        }
+    }
+
+    private CleanPlan.Decision decide(Impatience reader) throws ColdRead {
         CleanRules wanted = rules;
         if (wanted == null || failed || stopped) {
             return new CleanPlan.NotYet(CleanPlan.NEVER);
         }
+        int segments = partition.log().segmentCount();
         try {
-            int segments = partition.log().segmentCount();
-            CleanPlan.Decision decision =
-                    partition.log().planCleaning(wanted, partition.replica().highWatermark(), shard.wallClockMs());
-            if (partition.log().segmentCount() != segments) {
-                rolled.run();
-            }
-            return decision;
+            return reader.look(() ->
+                    partition.log().planCleaning(wanted, partition.replica().highWatermark(), shard.wallClockMs()));
         } catch (LogException e) {
             disk.logFailed(partition, e);
             return new CleanPlan.NotYet(CleanPlan.NEVER);
+        } finally {
+            if (partition.log().segmentCount() != segments) {
+                rolled.run();
+            }
         }
     }
 
     /** Compacts, if it is still worth it; {@code ended} is told on the shard. */
     void start(CleanerSettings settings, Runnable ended) {
-        if (isRunning() || !(look() instanceof CleanPlan.Clean plan)) {
+        if (isRunning()) {
             ended.run();
             return;
         }
         whenEnded = ended;
-        stepping = true;
         startedAt = shard.nanoTime();
-        disk.run(
-                () -> new OffsetMap(settings.mapBytes(), settings.loadFactor(), plan.to() - plan.from()),
-                map -> begin(settings, map));
+        ifWorthIt(new Impatience(), (plan, _) -> {
+            stepping = true;
+            disk.run(
+                    () -> new OffsetMap(settings.mapBytes(), settings.loadFactor(), plan.to() - plan.from()),
+                    map -> begin(settings, map));
+        });
     }
 
     private void begin(CleanerSettings settings, OffsetMap map) {
         stepping = false;
-        CleanRules wanted = rules;
-        if (stopped || wanted == null || !(look() instanceof CleanPlan.Clean plan)) {
-            ended();
-            return;
-        }
-        cleaning = partition.log().beginCleaning(plan, wanted, map, shard.wallClockMs());
-        advance(settings);
+        ifWorthIt(new Impatience(), (plan, wanted) -> {
+            cleaning = partition.log().beginCleaning(plan, wanted, map, shard.wallClockMs());
+            advance(settings, new Impatience());
+        });
     }
 
-    private void advance(CleanerSettings settings) {
+    /** Ends otherwise. */
+    private void ifWorthIt(Impatience reader, BiConsumer<CleanPlan.Clean, CleanRules> then) {
+        try {
+            if (decide(reader) instanceof CleanPlan.Clean plan && rules != null) {
+                then.accept(plan, rules);
+            } else {
+                ended();
+            }
+        } catch (ColdRead cold) {
+            bring(cold, () -> ifWorthIt(reader, then));
+        }
+    }
+
+    private void bring(ColdRead cold, Runnable again) {
+        stepping = true;
+        disk.bring(cold, () -> {
+            stepping = false;
+            again.run();
+        });
+    }
+
+    private void advance(CleanerSettings settings, Impatience reader) {
         Cleaning running = cleaning;
         if (stopped || running == null) {
             ended();
             return;
         }
         try {
-            @Nullable CleaningStep step = running.next();
+            @Nullable CleaningStep step = reader.<@Nullable CleaningStep, LogException>look(running::next);
             if (step == null) {
                 report(running);
                 ended();
@@ -137,6 +169,8 @@ final class PartitionCleaning {
                         return step;
                     },
                     done -> stepped(settings, running, done));
+        } catch (ColdRead cold) {
+            bring(cold, () -> advance(settings, reader));
         } catch (LogException e) {
             disk.logFailed(partition, e);
             ended();
@@ -156,13 +190,13 @@ final class PartitionCleaning {
         if (rest > 0 && !stopped) {
             var _ = shard.schedule(() -> rested(settings, running), rest);
         } else {
-            advance(settings);
+            advance(settings, new Impatience());
         }
     }
 
     private void rested(CleanerSettings settings, Cleaning running) {
         if (running == cleaning) {
-            advance(settings);
+            advance(settings, new Impatience());
         }
     }
 

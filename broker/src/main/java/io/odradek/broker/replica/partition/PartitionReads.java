@@ -4,6 +4,8 @@ import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.FetchVerdict;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
@@ -31,6 +33,20 @@ final class PartitionReads {
     private final HotTail tail;
     private final DeliveryDelay delay;
     private boolean throttled;
+
+    /**
+     * What the log has for a reader.
+     *
+     * @param cold whether a slice may have to come from the disk
+     */
+    private record Found(ReadOutcome outcome, boolean cold, List<AbortedTransaction> aborted) {
+        static final Found NOTHING = new Found(new ReadOutcome.Empty(-1), false, List.of());
+
+        @Nullable
+        LogSlice slice() {
+            return outcome instanceof LogSlice slice ? slice : null;
+        }
+    }
 
     /**
      * @param throttle for what is sent to throttled replicas
@@ -74,8 +90,17 @@ final class PartitionReads {
                 && !replica.waitsFor(watch.follower());
     }
 
-    PartitionRead read(FetchWatch.Order order) {
+    /**
+     * @throws ColdRead for a consumer only. A follower is given nothing and told later: its session must go on, for acks
+     *     of other partitions wait for it
+     */
+    PartitionRead read(FetchWatch.Order order) throws ColdRead {
+        PartitionRead read = judge(order);
         traffic.fetched();
+        return read;
+    }
+
+    private PartitionRead judge(FetchWatch.Order order) throws ColdRead {
         if (!watches.attach(order.watch())) {
             return PartitionRead.failed(ErrorCode.REPLICA_NOT_AVAILABLE, replica.leader(), replica.leaderEpoch());
         }
@@ -101,13 +126,15 @@ final class PartitionReads {
             case FOLLOWER_STREAM -> replica.followerStream(order.leaderEpoch(), order.offset());
         };
         return switch (verdict) {
-            case FetchVerdict.Refused(ErrorCode error) -> answer(error, null, null, order, false);
-            case FetchVerdict.Diverging(EpochEnd end) -> answer(ErrorCode.NONE, end, null, order, false);
+            case FetchVerdict.Refused(ErrorCode error) -> answer(order, error, null, Found.NOTHING, false, -1);
+            case FetchVerdict.Diverging(EpochEnd end) -> answer(order, ErrorCode.NONE, end, Found.NOTHING, false, -1);
             case FetchVerdict.Granted(long offset, long limit) -> {
                 int nearer = nearer(order.watch(), offset);
                 long decided = order.watch().readsCommitted() ? Math.min(limit, lastStable()) : limit;
                 long due = order.kind() == FetchWatch.Order.Kind.CONSUMER ? delay.within(decided) : decided;
-                yield nearer < 0 ? readLog(order, offset, due) : answer(order, nearer);
+                yield nearer < 0
+                        ? readLog(order, offset, due)
+                        : answer(order, ErrorCode.NONE, null, Found.NOTHING, false, nearer);
             }
         };
     }
@@ -118,27 +145,39 @@ final class PartitionReads {
      *
      * @param anyway whether the first batch is given even when it is larger
      */
-    PartitionRead between(int leaderEpoch, long first, long last, int bytesMax, boolean anyway) {
+    PartitionRead between(int leaderEpoch, long first, long last, int bytesMax, boolean anyway, Impatience reader)
+            throws ColdRead {
         ErrorCode gate = replica.leaderGate(leaderEpoch);
         if (gate != ErrorCode.NONE) {
-            return plain(gate, null, first);
+            return plain(gate, Found.NOTHING, first);
         }
         if (first < log.logStartOffset()) {
-            return plain(ErrorCode.OFFSET_OUT_OF_RANGE, null, first);
+            return plain(ErrorCode.OFFSET_OUT_OF_RANGE, Found.NOTHING, first);
         }
         used.run();
         try {
-            long limit = Math.max(first, batchEnd(last));
-            return log.read(first, bytesMax, limit, anyway) instanceof LogSlice slice
-                    ? plain(ErrorCode.NONE, slice, first)
-                    : plain(ErrorCode.NONE, null, first);
+            Found found = reader.look(() -> findBetween(first, last, bytesMax, anyway));
+            return plain(ErrorCode.NONE, found, first);
         } catch (LogException e) {
             traffic.unreadable();
             shard.disk().logFailed(partition, e);
         } catch (IOException e) {
             shard.disk().failed(partition, e);
         }
-        return plain(ErrorCode.KAFKA_STORAGE_ERROR, null, first);
+        return plain(ErrorCode.KAFKA_STORAGE_ERROR, Found.NOTHING, first);
+    }
+
+    private Found findBetween(long first, long last, int bytesMax, boolean anyway) throws IOException {
+        return found(log.read(first, bytesMax, Math.max(first, batchEnd(last)), anyway), List.of());
+    }
+
+    private Found found(ReadOutcome outcome, List<AbortedTransaction> aborted) {
+        return new Found(outcome, outcome instanceof LogSlice slice && isCold(slice), aborted);
+    }
+
+    private boolean isCold(LogSlice slice) {
+        long first = slice.firstOffset();
+        return tail.isCold(first) || (!tail.isFresh(first, shard.now()) && slice.isCold());
     }
 
     private long batchEnd(long offset) throws IOException {
@@ -150,7 +189,8 @@ final class PartitionReads {
         return replica.highWatermark();
     }
 
-    private PartitionRead plain(ErrorCode error, @Nullable LogSlice slice, long offset) {
+    private PartitionRead plain(ErrorCode error, Found found, long offset) {
+        @Nullable LogSlice slice = found.slice();
         return new PartitionRead(
                 error,
                 replica.highWatermark(),
@@ -159,7 +199,7 @@ final class PartitionReads {
                 slice,
                 slice == null ? offset : slice.nextOffset(),
                 false,
-                slice != null && tail.isCold(offset),
+                found.cold,
                 replica.leader(),
                 replica.leaderEpoch(),
                 -1,
@@ -186,54 +226,83 @@ final class PartitionReads {
         return replica.readReplica(offset, id -> shard.brokers().isInRack(id, rack));
     }
 
-    private PartitionRead readLog(FetchWatch.Order order, long offset, long limit) {
+    private PartitionRead readLog(FetchWatch.Order order, long offset, long limit) throws ColdRead {
+        FetchWatch watch = order.watch();
         if (limit <= offset) {
             Watches.arm(order, offset);
-            return answer(ErrorCode.NONE, null, null, order, false);
+            return nothing(order, ErrorCode.NONE, false);
         }
         if (order.bytesMax() <= 0 && !order.anyway()) {
-            return answer(ErrorCode.NONE, null, null, order, true);
+            return nothing(order, ErrorCode.NONE, true);
         }
-        boolean counted = isThrottled(order.watch());
-        int bytesMax = order.bytesMax();
+        if (watch.bringing && watch.isFollower()) {
+            return nothing(order, ErrorCode.NONE, false);
+        }
+        boolean counted = isThrottled(watch);
+        long room = counted ? throttle.room() : Integer.MAX_VALUE;
+        if (room <= 0) {
+            Watches.arm(order, offset);
+            watches.hold(watch);
+            return nothing(order, ErrorCode.NONE, false);
+        }
         if (counted) {
-            long room = throttle.room();
-            if (room <= 0) {
-                Watches.arm(order, offset);
-                watches.hold(order.watch());
-                return answer(ErrorCode.NONE, null, null, order, false);
-            }
-            watches.letGo(order.watch());
-            bytesMax = (int) Math.min(bytesMax, room);
+            watches.letGo(watch);
         }
+        int bytesMax = (int) Math.min(order.bytesMax(), room);
         used.run();
         try {
-            ReadOutcome read = readFor(order, offset, bytesMax, limit);
-            return switch (read) {
-                case LogSlice slice -> {
-                    traffic.read(order.watch().isFollower(), slice.sizeInBytes());
-                    if (counted) {
-                        throttle.passed(slice.sizeInBytes());
-                    }
-                    boolean more = slice.nextOffset() < limit;
-                    if (!more && (order.watch().isFollower() || order.keepWatching())) {
-                        Watches.arm(order, slice.nextOffset());
-                    }
-                    yield answer(ErrorCode.NONE, null, slice, order, more, -1, aborted(order, slice));
-                }
-                case ReadOutcome.Empty(long at) -> {
-                    if (at == limit) { // There is nothing but markers, which this client must not ask for again and
-                        // again.
-                        Watches.arm(order, at);
-                    }
-                    yield answer(ErrorCode.NONE, null, null, order, at < limit);
-                }
-                case ReadOutcome.OutOfRange _ -> answer(ErrorCode.OFFSET_OUT_OF_RANGE, null, null, order, false);
-            };
+            Found found = watch.impatience().look(() -> find(order, offset, bytesMax, limit));
+            return give(order, found, limit, counted);
+        } catch (ColdRead cold) {
+            if (!watch.isFollower()) {
+                throw cold;
+            }
+            watches.tellOnceBrought(watch, cold);
+            return nothing(order, ErrorCode.NONE, false);
         } catch (LogException e) {
             traffic.unreadable();
             shard.disk().logFailed(partition, e);
-            return answer(ErrorCode.KAFKA_STORAGE_ERROR, null, null, order, false);
+            return nothing(order, ErrorCode.KAFKA_STORAGE_ERROR, false);
+        }
+    }
+
+    private PartitionRead give(FetchWatch.Order order, Found found, long limit, boolean counted) {
+        return switch (found.outcome) {
+            case LogSlice slice -> {
+                traffic.read(order.watch().isFollower(), slice.sizeInBytes());
+                if (counted) {
+                    throttle.passed(slice.sizeInBytes());
+                }
+                boolean more = slice.nextOffset() < limit;
+                if (!more && (order.watch().isFollower() || order.keepWatching())) {
+                    Watches.arm(order, slice.nextOffset());
+                }
+                yield answer(order, ErrorCode.NONE, null, found, more, -1);
+            }
+            case ReadOutcome.Empty(long at) -> {
+                if (at == limit) { // Nothing but markers, which this client must not ask for again and again.
+                    Watches.arm(order, at);
+                }
+                yield nothing(order, ErrorCode.NONE, at < limit);
+            }
+            case ReadOutcome.OutOfRange _ -> nothing(order, ErrorCode.OFFSET_OUT_OF_RANGE, false);
+        };
+    }
+
+    private Found find(FetchWatch.Order order, long offset, int bytesMax, long limit) throws LogException {
+        ReadOutcome outcome = readFor(order, offset, bytesMax, limit);
+        if (!(outcome instanceof LogSlice slice) || !order.watch().readsCommitted()) {
+            return found(outcome, List.of());
+        }
+        try {
+            return found(slice, log.aborted(order.offset(), slice.nextOffset()));
+        } catch (LogException | RuntimeException e) {
+            try {
+                slice.close();
+            } catch (IOException also) {
+                e.addSuppressed(also);
+            }
+            throw e;
         }
     }
 
@@ -246,43 +315,18 @@ final class PartitionReads {
                 : log.readMessages(offset, bytesMax, limit, order.anyway());
     }
 
-    private List<AbortedTransaction> aborted(FetchWatch.Order order, LogSlice slice) throws LogException {
-        if (!order.watch().readsCommitted()) {
-            return List.of();
-        }
-        try {
-            return log.aborted(order.offset(), slice.nextOffset());
-        } catch (LogException e) {
-            try {
-                slice.close();
-            } catch (IOException also) {
-                e.addSuppressed(also);
-            }
-            throw e;
-        }
+    private PartitionRead nothing(FetchWatch.Order order, ErrorCode error, boolean more) {
+        return answer(order, error, null, Found.NOTHING, more, -1);
     }
 
     private PartitionRead answer(
+            FetchWatch.Order order,
             ErrorCode error,
             @Nullable EpochEnd diverging,
-            @Nullable LogSlice slice,
-            FetchWatch.Order order,
-            boolean more) {
-        return answer(error, diverging, slice, order, more, -1, List.of());
-    }
-
-    private PartitionRead answer(FetchWatch.Order order, int nearer) {
-        return answer(ErrorCode.NONE, null, null, order, false, nearer, List.of());
-    }
-
-    private PartitionRead answer(
-            ErrorCode error,
-            @Nullable EpochEnd diverging,
-            @Nullable LogSlice slice,
-            FetchWatch.Order order,
+            Found found,
             boolean more,
-            int preferredReplica,
-            List<AbortedTransaction> aborted) {
+            int preferredReplica) {
+        @Nullable LogSlice slice = found.slice();
         order.watch().toldWatermark = replica.highWatermark();
         return new PartitionRead(
                 error,
@@ -292,11 +336,11 @@ final class PartitionReads {
                 slice,
                 slice == null ? order.offset() : slice.nextOffset(),
                 more,
-                slice != null && tail.isCold(order.offset()),
+                found.cold,
                 replica.leader(),
                 replica.leaderEpoch(),
                 preferredReplica,
                 order.watch().isFollower() ? -1 : lastStable(),
-                aborted);
+                found.aborted);
     }
 }

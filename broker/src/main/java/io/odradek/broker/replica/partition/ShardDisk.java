@@ -3,6 +3,7 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.replica.store.IoLane;
 import io.odradek.broker.replica.store.Journals;
 import io.odradek.broker.replica.store.LogDirectories;
+import io.odradek.log.io.ColdRead;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.LogException;
@@ -62,6 +63,23 @@ public final class ShardDisk {
         io.execute(() -> {
             T made = work.get();
             shard.execute(() -> then.accept(made));
+        });
+    }
+
+    /** Has an I/O thread read what the page cache lacks, and the shard run {@code again}. */
+    public void bring(ColdRead cold, Runnable again) {
+        bring(io, cold, again);
+    }
+
+    /** The same for chores that look at all logs at once: one after the other, so that no flush waits for them. */
+    void bringInTurn(ColdRead cold, Runnable again) {
+        bring(deletions, cold, again);
+    }
+
+    private void bring(Executor threads, ColdRead cold, Runnable again) {
+        threads.execute(() -> {
+            cold.bring();
+            shard.execute(again);
         });
     }
 

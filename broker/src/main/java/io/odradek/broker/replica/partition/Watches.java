@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.log.io.ColdRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,6 +13,7 @@ final class Watches {
     private final FetchWatch.Host host;
     private final PartitionAccess partition;
     private final ShardTurn turn;
+    private final ShardDisk disk;
     private final ShardThrottle throttle;
     private final boolean tellsWatermark;
     private final List<FetchWatch> watches = new ArrayList<>(2);
@@ -25,11 +27,13 @@ final class Watches {
             FetchWatch.Host host,
             PartitionAccess partition,
             ShardTurn turn,
+            ShardDisk disk,
             ShardThrottle throttle,
             boolean tellsWatermark) {
         this.host = host;
         this.partition = partition;
         this.turn = turn;
+        this.disk = disk;
         this.throttle = throttle;
         this.tellsWatermark = tellsWatermark;
     }
@@ -62,8 +66,25 @@ final class Watches {
         if (watch.host == host && armed != null) {
             watch.armedWith = null;
             // Read here whoever asks, so that the next in line knows what is left.
-            turn.tell(watch.subscriber(), new FetchWatch.News.ToRead(watch, host.read(armed)));
+            tellWithRead(watch, armed);
         }
+    }
+
+    private void tellWithRead(FetchWatch watch, FetchWatch.Order armed) {
+        try {
+            turn.tell(watch.subscriber(), new FetchWatch.News.ToRead(watch, host.read(armed)));
+        } catch (ColdRead cold) {
+            tellOnceBrought(watch, cold);
+        }
+    }
+
+    /** What there is to read has to come from the disk. */
+    void tellOnceBrought(FetchWatch watch, ColdRead cold) {
+        watch.bringing = true;
+        disk.bring(cold, () -> {
+            watch.bringing = false;
+            turn.tell(watch.subscriber(), new FetchWatch.News.ToRead(watch, null));
+        });
     }
 
     /** Does not wait for the quota any more. */
@@ -177,9 +198,11 @@ final class Watches {
 
     private void fire(FetchWatch watch, FetchWatch.Order armed) {
         watch.armedWith = null;
-        // A subscriber on this shard reads for itself when it has use for it.
-        @Nullable PartitionRead read = watch.subscriber().shard().inShard() ? null : host.read(armed);
-        turn.tell(watch.subscriber(), new FetchWatch.News.ToRead(watch, read));
+        if (watch.subscriber().shard().inShard()) { // It reads for itself when it has use for it.
+            turn.tell(watch.subscriber(), new FetchWatch.News.ToRead(watch, null));
+        } else {
+            tellWithRead(watch, armed);
+        }
     }
 
     /** The replica is gone; a session that outlives it must not hold its log. */

@@ -3,6 +3,8 @@ package io.odradek.broker.replica.repair;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
@@ -35,6 +37,7 @@ public final class Scrubber {
     private final Function<PartitionKey, @Nullable PartitionAccess> find;
     private final Repairs repairs;
     private final ArrayDeque<Stretch> left = new ArrayDeque<>();
+    private final Impatience reader = new Impatience();
     private @Nullable Stretch at;
     private long next;
     private long passBegan;
@@ -133,12 +136,14 @@ public final class Scrubber {
             return;
         }
         try {
-            if (partition.log().read(from, STEP_BYTES, committed, true) instanceof LogSlice slice) {
+            if (reader.look(() -> partition.log().read(from, STEP_BYTES, committed, true)) instanceof LogSlice slice) {
                 shard.disk().run(() -> check(partition, slice));
             } else {
                 // Committed, and not to be found: something before it is not what it was.
                 damaged(partition, from);
             }
+        } catch (ColdRead cold) {
+            shard.disk().bring(cold, () -> later(1, this::step));
         } catch (LogException e) {
             shard.disk().logFailed(partition, e);
             later(1, this::nextPartition);

@@ -14,7 +14,7 @@ final class HotTailTest {
     @Test
     void whatWasThereAtTheStartIsCold() {
         assertTrue(tail.isCold(99));
-        tail.grew(100, 10);
+        tail.grew(100, 10, 0);
         assertTrue(tail.isCold(99));
         assertFalse(tail.isCold(100));
     }
@@ -22,7 +22,7 @@ final class HotTailTest {
     @Test
     void theLastWritesOfABusyLogAreHot() {
         for (int offset = 0; offset < 40; offset++) {
-            tail.grew(offset, MIB);
+            tail.grew(offset, MIB, 0);
         }
         assertTrue(tail.isCold(23));
         assertFalse(tail.isCold(24));
@@ -30,18 +30,31 @@ final class HotTailTest {
 
     @Test
     void aQuietLogGrowsColdWhileOthersAreWritten() {
-        tail.grew(0, 10);
+        tail.grew(0, 10, 0);
         writes.wrote(16 * MIB);
         assertTrue(tail.isCold(0));
-        tail.grew(1, 10);
+        tail.grew(1, 10, 0);
         assertTrue(tail.isCold(0));
+        assertFalse(tail.isCold(1));
+    }
+
+    @Test
+    void onlyTheLastSecondsAreFresh() {
+        long second = 1_000_000_000L;
+        assertFalse(tail.isFresh(0, 0));
+        for (int offset = 1; offset < 20; offset++) {
+            tail.grew(offset, 10, offset * second);
+            assertTrue(tail.isFresh(Math.max(1, offset - 1), offset * second));
+            assertFalse(tail.isFresh(offset - 5, offset * second));
+        }
+        assertFalse(tail.isFresh(19, 24 * second));
         assertFalse(tail.isCold(1));
     }
 
     @Test
     void theEndOfASlowLogIsHotAsLongAsItGrows() {
         for (int offset = 0; offset < 100; offset++) {
-            tail.grew(offset, 10);
+            tail.grew(offset, 10, 0);
             assertFalse(tail.isCold(offset));
             writes.wrote(MIB);
         }

@@ -27,6 +27,7 @@ import io.odradek.raft.sim.SimProcess;
 import io.odradek.raft.store.CorruptStoreException;
 import io.odradek.sim.net.Streams;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,6 +48,9 @@ public final class SimHost {
     /** Logs have to give up their files all the time, and much is read as if from a platter. */
     private static final HostLimits LIMITS = new HostLimits(36, 256 << 10);
 
+    /** The methods of a log in which a shard still waits for the disk. Each follows a failure. */
+    private static final Set<String> MAY_WAIT = Set.of("truncateTo", "rebuild");
+
     private final World world;
     private final HostPlan plan;
     private final SplittableRandom random;
@@ -66,6 +70,18 @@ public final class SimHost {
         this.disk = new SimDisk(random.split());
         this.drives = Drives.of(plan.id(), disk, plan.logDirs());
         this.ioNanosMax = plan.ioNanosMax();
+        disk.onColdRead(this::waitsFor);
+    }
+
+    private void waitsFor(Path file) {
+        if (life != null && life.shards.stream().anyMatch(Shard::inShard) && !mayWait()) {
+            world.fail(new IllegalStateException("a shard of node %d waits for %s".formatted(id(), file)));
+        }
+    }
+
+    private static boolean mayWait() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> MAY_WAIT.contains(frame.getMethodName())));
     }
 
     static int idOf(String hostName) {
@@ -302,6 +318,7 @@ public final class SimHost {
                     openBroker();
                 }
                 opening = false;
+                disk.dropCaches();
             } catch (IOException e) {
                 fatal(e);
             }

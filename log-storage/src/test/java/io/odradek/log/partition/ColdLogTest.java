@@ -1,0 +1,203 @@
+package io.odradek.log.partition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.clean.CleanRules;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
+import io.odradek.log.io.SimDisk;
+import io.odradek.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A shard's looks at a log of which the page cache has nothing: they find the same, and never wait for the disk. */
+final class ColdLogTest {
+    private static final Path DIRECTORY = Path.of("/t-0");
+    private static final LogConfig CONFIG = LogConfig.DEFAULT.withSegmentBytes(200_000);
+    private static final CleanRules RULES = new CleanRules(0, 0, 1_000_000, 1000, 200_000, 10 << 20);
+
+    /** They make more segments than a reader has tries. */
+    private static final int BATCHES = 8_000;
+
+    private final SimDisk disk = new SimDisk(new SplittableRandom(1));
+    private final Impatience reader = new Impatience();
+    private final List<Path> waitedFor = new ArrayList<>();
+    private PartitionLog log;
+    private int tries;
+
+    enum Look {
+        READ,
+        READ_MESSAGES,
+        ABORTED,
+        SIZE,
+        BY_TIME,
+        LATEST_TIME,
+        APPENDED_AFTER,
+        SEGMENT_STARTS,
+        RETENTION,
+        COMPACTION;
+
+        Object at(PartitionLog log) throws IOException {
+            long end = log.logEndOffset();
+            return switch (this) {
+                case READ -> told(log.read(1_230, 100_000, end, true));
+                case READ_MESSAGES -> told(log.readMessages(1_001, 100_000, end, true));
+                case ABORTED -> log.aborted(900, 2_100);
+                case SIZE -> log.sizeInBytes();
+                case BY_TIME -> log.firstAtOrAfter(7_321);
+                case LATEST_TIME -> log.maxTimestamp();
+                case APPENDED_AFTER -> log.firstAppendedAfter(BATCHES - 100, 0);
+                case SEGMENT_STARTS -> log.segmentStarts();
+                case RETENTION -> log.startUnder(new Retention(3_000, 6_000_000), end, BATCHES);
+                case COMPACTION -> log.planCleaning(RULES, end, BATCHES);
+            };
+        }
+
+        private static String told(ReadOutcome outcome) throws IOException {
+            try (LogSlice slice = (LogSlice) outcome) {
+                return slice + " at " + slice.position();
+            }
+        }
+    }
+
+    ColdLogTest() throws IOException {
+        log = PartitionLog.open(disk, DIRECTORY, CONFIG, OpenInfo.UNKNOWN, 0);
+        for (int i = 0; i < BATCHES; i++) {
+            BatchBuilder batch = new BatchBuilder().add(i, null, ByteBuffer.allocate(1_000));
+            boolean aborts = i % 1_000 == 999;
+            log.appendAsLeader((aborts ? batch.producer(i, (short) 0, 0).transactional() : batch).build(), 0, i);
+            if (aborts) {
+                log.appendMarker(i, (short) 0, new TransactionMarker(false, 0), 0, i);
+            }
+        }
+        openCold();
+        disk.onColdRead(waitedFor::add);
+    }
+
+    private void openCold() throws IOException {
+        long end = log.logEndOffset();
+        log.close(true);
+        log = PartitionLog.open(disk, DIRECTORY, CONFIG, new OpenInfo(true, end, 0), 0);
+        disk.dropCaches();
+        waitedFor.clear();
+    }
+
+    @AfterEach
+    void noFileStaysOpen() throws IOException {
+        log.close(false);
+        assertEquals(0, disk.openFiles(), () -> disk.openFilesByName().toString());
+    }
+
+    private interface Meanwhile {
+        void happens() throws IOException;
+    }
+
+    private Object untilFound(Look look, Meanwhile meanwhile) throws IOException {
+        for (tries = 1; tries < 1_000; tries++) {
+            try {
+                return reader.look(() -> look.at(log));
+            } catch (ColdRead cold) {
+                disk.onColdRead(_ -> {});
+                cold.bring();
+                disk.onColdRead(waitedFor::add);
+                meanwhile.happens();
+            }
+        }
+        throw new AssertionError("it is put off for ever");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void findsWhatOneFindsWhoWaits(Look look) throws IOException, ColdRead {
+        Object expected = look.at(log);
+        assertFalse(waitedFor.isEmpty(), "it needs no disk");
+        openCold();
+
+        assertEquals(expected, untilFound(look, () -> {}));
+        assertEquals(List.of(), waitedFor);
+        assertEquals(expected, reader.look(() -> look.at(log)), "and at once the next time");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void endsThoughAllThatWasBroughtIsGoneBeforeTheNextTry(Look look) throws IOException {
+        Object expected = look.at(log);
+        openCold();
+        assertEquals(expected, untilFound(look, () -> {
+            log.releaseHandles();
+            disk.dropCaches();
+        }));
+    }
+
+    @Test
+    void aFileThatNeverSeemsWarmIsTriedOnce() throws IOException {
+        Object expected = Look.READ.at(log);
+        disk.dropCaches();
+        assertEquals(expected, untilFound(Look.READ, disk::dropCaches));
+        assertEquals(2, tries);
+    }
+
+    @Test
+    void aDiskThatFailsFailsTheLog() throws IOException {
+        Look.READ.at(log);
+        disk.dropCaches();
+        disk.failNext(SimDisk.Operation.READ, 1);
+        LogException e = assertThrows(
+                LogException.class, () -> untilFound(Look.READ, () -> disk.failNext(SimDisk.Operation.READ, 1)));
+        assertEquals(LogException.Category.FAILED, e.category());
+    }
+
+    @Test
+    void aDamagedIndexIsRebuiltWhole() throws IOException {
+        Object expected = Look.SEGMENT_STARTS.at(log);
+        openCold();
+        Path index = SegmentFiles.of(DIRECTORY, 0, SegmentFiles.OFFSET_INDEX);
+        try (var file = disk.open(index, SimDisk.Mode.READ_WRITE)) {
+            file.write(ByteBuffer.allocate(4).putInt(0, Integer.MAX_VALUE), file.size() - 4);
+        }
+        assertEquals(expected, untilFound(Look.SEGMENT_STARTS, () -> {}));
+    }
+
+    @Test
+    void whatIsBroughtMayHaveBeenDeleted() throws IOException {
+        ColdRead unopened = assertThrows(ColdRead.class, () -> reader.look(() -> Look.READ.at(log)));
+        Look.READ.at(log);
+        disk.dropCaches();
+        ColdRead open = assertThrows(ColdRead.class, () -> reader.look(() -> Look.READ.at(log)));
+        log.advanceLogStart(5_000, 0).run();
+        List<Path> files = disk.files();
+        unopened.bring();
+        open.bring();
+        assertEquals(files, disk.files());
+    }
+
+    @Test
+    void toAppendAndToDropSegmentsReadsNothing() throws IOException {
+        log.appendAsLeader(Batches.of(BATCHES, "next"), 0, BATCHES);
+        log.advanceLogStart(5_000, 0).run();
+        assertEquals(List.of(), waitedFor);
+    }
+
+    @Test
+    void aSliceKnowsWhetherItsMiddleIsCold() throws IOException, ColdRead {
+        untilFound(Look.READ, () -> {});
+        try (LogSlice slice = (LogSlice) log.read(0, 190_000, log.logEndOffset(), true)) {
+            assertTrue(reader.<Boolean, IOException>look(slice::isCold));
+            assertEquals(slice.sizeInBytes(), slice.soundBytes());
+            assertFalse(reader.<Boolean, IOException>look(slice::isCold));
+        }
+    }
+}
