@@ -4,6 +4,7 @@ import io.odradek.benchmarks.load.Chores;
 import io.odradek.benchmarks.load.Chores.Chore;
 import io.odradek.benchmarks.load.PacedProducer;
 import io.odradek.benchmarks.report.Unit;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -26,6 +27,8 @@ record TailsBenchmark(int minutes, int perSecond) implements Benchmark {
 
     /** What each chore has, at least, with what follows from it: compaction looks for work every 15 s. */
     private static final long CHORE_MS = 20_000;
+
+    private static final long TOLD_MS = 100;
 
     private static final Map<String, String> SETTINGS = Map.of(
             "min.insync.replicas", "2",
@@ -62,7 +65,22 @@ record TailsBenchmark(int minutes, int perSecond) implements Benchmark {
                 }
                 stretches.add(new Stretch(chore, began, System.currentTimeMillis()));
             }
+            tellLongWaits(load.get(), stretches);
             tell(turn, load.get(), stretches);
+        }
+    }
+
+    /** With their times, to be laid beside the nodes' logs. */
+    private static void tellLongWaits(PacedProducer.Report report, List<Stretch> stretches) {
+        for (Stretch stretch : stretches) {
+            for (long at = stretch.fromMs; at < stretch.untilMs; at += 1_000) {
+                double ms = report.longestMs(at, Math.min(at + 1_000, stretch.untilMs));
+                if (ms >= TOLD_MS) {
+                    System.err.printf(
+                            "about %s, %d s after it began that %s: %.0f ms%n",
+                            Instant.ofEpochMilli(at), (at - stretch.fromMs) / 1_000, stretch.chore, ms);
+                }
+            }
         }
     }
 
