@@ -28,6 +28,9 @@ record TailsBenchmark(int minutes, int perSecond) implements Benchmark {
     /** What each chore has, at least, with what follows from it: compaction looks for work every 15 s. */
     private static final long CHORE_MS = 20_000;
 
+    /** What follows from a chore that took longer is not the next one's. */
+    private static final long AFTER_CHORE_MS = 5_000;
+
     private static final long TOLD_MS = 100;
 
     private static final Map<String, String> SETTINGS = Map.of(
@@ -60,7 +63,8 @@ record TailsBenchmark(int minutes, int perSecond) implements Benchmark {
                 Chore chore = CHORES.get(i % CHORES.size());
                 long began = System.currentTimeMillis();
                 chores.run(chore);
-                while (!load.isDone() && System.currentTimeMillis() - began < CHORE_MS) {
+                long until = Math.max(began + CHORE_MS, System.currentTimeMillis() + AFTER_CHORE_MS);
+                while (!load.isDone() && System.currentTimeMillis() < until) {
                     Thread.sleep(100);
                 }
                 stretches.add(new Stretch(chore, began, System.currentTimeMillis()));

@@ -59,10 +59,10 @@ public final class PacedProducer {
      * @param longestEachSecond wait for an answer, in milliseconds, of the records that were due in it
      */
     public record Report(Latency acknowledged, Latency delivered, long beganMs, List<Double> longestEachSecond) {
-        /** Of the seconds that began between these times. */
+        /** Of the seconds that ended between these times: what begins in a second holds up the records due in it. */
         public double longestMs(long fromMs, long untilMs) {
             return IntStream.range(0, longestEachSecond.size())
-                    .filter(i -> beganMs + i * 1_000L >= fromMs && beganMs + i * 1_000L < untilMs)
+                    .filter(i -> beganMs + (i + 1) * 1_000L >= fromMs && beganMs + (i + 1) * 1_000L < untilMs)
                     .mapToDouble(longestEachSecond::get)
                     .max()
                     .orElse(0);
