@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class Impatience {
     static final int TRIES_MAX = 32;
 
-    /** To ask about so much costs little more than about one page, and answers most questions of a fetch. */
-    private static final int ASKED_BYTES = 2 << 20;
+    /** For so long the page cache is trusted to keep what it had. */
+    private static final long TRUST_NANOS = 1_000_000_000;
 
     /** So much is brought on either side of what is missing: scans and searches go on nearby. */
     private static final int AROUND_BYTES = 32 << 10;
@@ -29,14 +29,12 @@ public final class Impatience {
     private boolean waits;
     private @Nullable Miss lastMiss;
 
-    /** Known to be in the page cache, for the length of one look. */
-    private @Nullable Range warm;
+    // Of the file that was read last, and of the one before: a segment and its index take turns.
+    private WarmStretch latest = new WarmStretch();
+    private WarmStretch before = new WarmStretch();
+    private long trustedSinceNanos;
 
-    private record Range(SharedFile file, long from, long to) {
-        boolean covers(Range part) {
-            return file.equals(part.file) && from <= part.from && part.to <= to;
-        }
-    }
+    private record Range(SharedFile file, long from, long to) {}
 
     private record Miss(Range range, ColdRead cold) {}
 
@@ -53,6 +51,26 @@ public final class Impatience {
 
     /** Runs {@code look}, which must bear being ended at any read and run again. */
     public <T extends @Nullable Object, X extends Exception> T look(CallableOp<T, X> look) throws X, ColdRead {
+        forgetStretches();
+        return run(look);
+    }
+
+    /** The same, but cheaper for who reads on where it stopped: what the page cache had a moment ago is not asked again. */
+    public <T extends @Nullable Object, X extends Exception> T lookOn(long nowNanos, CallableOp<T, X> look)
+            throws X, ColdRead {
+        if (Math.abs(nowNanos - trustedSinceNanos) > TRUST_NANOS) {
+            forgetStretches();
+            trustedSinceNanos = nowNanos;
+        }
+        return run(look);
+    }
+
+    private void forgetStretches() {
+        latest.forget();
+        before.forget();
+    }
+
+    private <T extends @Nullable Object, X extends Exception> T run(CallableOp<T, X> look) throws X, ColdRead {
         waits = tries >= TRIES_MAX;
         try {
             T found = ScopedValue.where(READER, this).call(look);
@@ -62,8 +80,6 @@ public final class Impatience {
         } catch (Refusal refusal) {
             tries++;
             throw refusal.cold;
-        } finally {
-            warm = null;
         }
     }
 
@@ -128,15 +144,12 @@ public final class Impatience {
     }
 
     private boolean isWarm(Range range) {
-        if (warm != null && warm.covers(range)) {
-            return true;
+        if (!latest.isIn(range.file)) {
+            WarmStretch other = before;
+            before = latest;
+            latest = other;
         }
-        int bytes = (int) (range.to - range.from);
-        if (bytes < ASKED_BYTES && range.file.isCached(range.from, ASKED_BYTES)) {
-            warm = new Range(range.file, range.from, range.from + ASKED_BYTES);
-            return true;
-        }
-        return range.file.isCached(range.from, bytes);
+        return latest.has(range.file, range.from, (int) (range.to - range.from));
     }
 
     private static void bring(Range range) {

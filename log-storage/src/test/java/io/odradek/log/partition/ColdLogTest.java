@@ -151,6 +151,17 @@ final class ColdLogTest {
     }
 
     @Test
+    void whatThePageCacheHadIsAskedAgainAfterAWhile() throws IOException, ColdRead {
+        assertFalse(Batches.readAll(log, 1_000).isEmpty());
+        try (LogSlice slice = (LogSlice) log.read(1_230, 100_000, log.logEndOffset(), true)) {
+            assertFalse(reader.<Boolean, IOException>lookOn(5_000_000_000L, slice::isCold));
+            disk.dropCaches();
+            assertFalse(reader.<Boolean, IOException>lookOn(5_500_000_000L, slice::isCold));
+            assertTrue(reader.<Boolean, IOException>lookOn(6_500_000_000L, slice::isCold));
+        }
+    }
+
+    @Test
     void aDiskThatFailsFailsTheLog() throws IOException {
         Look.READ.at(log);
         disk.dropCaches();

@@ -31,7 +31,9 @@ final class DeliveryDelay {
     /** Set while the batch at {@link #visible} is known to be too young. */
     private Shard.@Nullable Timer timer;
 
-    private final Impatience reader = new Impatience();
+    /** Null in the many replicas without a delay. */
+    private @Nullable Impatience reader;
+
     private boolean bringing;
 
     /**
@@ -72,6 +74,9 @@ final class DeliveryDelay {
         long committed = partition.replica().highWatermark();
         long dueIfBefore = shard.wallClockMs() - delayMs;
         used.run();
+        if (reader == null) {
+            reader = new Impatience();
+        }
         try {
             Optional<TimestampedOffset> young =
                     reader.look(() -> partition.log().firstAppendedAfter(dueIfBefore, visible));

@@ -156,7 +156,7 @@ final class PartitionReads {
         }
         used.run();
         try {
-            Found found = reader.look(() -> findBetween(first, last, bytesMax, anyway));
+            Found found = reader.lookOn(shard.now(), () -> findBetween(first, last, bytesMax, anyway));
             return plain(ErrorCode.NONE, found, first);
         } catch (LogException e) {
             traffic.unreadable();
@@ -251,7 +251,7 @@ final class PartitionReads {
         int bytesMax = (int) Math.min(order.bytesMax(), room);
         used.run();
         try {
-            Found found = watch.impatience().look(() -> find(order, offset, bytesMax, limit));
+            Found found = watch.impatience().lookOn(shard.now(), () -> find(order, offset, bytesMax, limit));
             return give(order, found, limit, counted);
         } catch (ColdRead cold) {
             if (!watch.isFollower()) {
