@@ -7,14 +7,21 @@ import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A real disk that is full, or stuck, when a test says so. */
+/** A real disk that is full, or stuck, when a test says so. A file is cold until it is read or written through it. */
 final class FillingDisk extends WrappedDisk {
     private final AtomicInteger refused = new AtomicInteger();
     private volatile boolean full;
     private volatile CountDownLatch syncing = new CountDownLatch(0);
+    private volatile CountDownLatch reading = new CountDownLatch(0);
+    private final Set<Path> warm = ConcurrentHashMap.newKeySet();
+    private final List<String> coldReaders = new CopyOnWriteArrayList<>();
 
     FillingDisk() {
         super(new NioDisk());
@@ -29,6 +36,26 @@ final class FillingDisk extends WrappedDisk {
         CountDownLatch held = new CountDownLatch(1);
         syncing = held;
         return held;
+    }
+
+    /** Whoever reads a cold file waits until what is returned is counted down. */
+    CountDownLatch holdColdReads() {
+        CountDownLatch held = new CountDownLatch(1);
+        reading = held;
+        return held;
+    }
+
+    /** Each thread that began to read a cold file, and the file. */
+    List<String> coldReaders() {
+        return List.copyOf(coldReaders);
+    }
+
+    private static void await(CountDownLatch latch) throws IOException {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new IOException(e);
+        }
     }
 
     /** Writes that found no room. */
@@ -50,24 +77,37 @@ final class FillingDisk extends WrappedDisk {
         }
 
         @Override
+        public boolean isCached(long position, int bytes) {
+            return warm.contains(path);
+        }
+
+        @Override
+        public int read(ByteBuffer dst, long position) throws IOException {
+            if (!warm.contains(path)) {
+                coldReaders.add(Thread.currentThread().getName() + " " + path);
+                await(reading);
+                warm.add(path);
+            }
+            return super.read(dst, position);
+        }
+
+        @Override
         public void write(ByteBuffer src, long position) throws IOException {
             requireRoom();
+            warm.add(path);
             super.write(src, position);
         }
 
         @Override
         public void write(ByteBuffer[] sources, long position) throws IOException {
             requireRoom();
+            warm.add(path);
             super.write(sources, position);
         }
 
         @Override
         public void sync() throws IOException {
-            try {
-                syncing.await();
-            } catch (InterruptedException e) {
-                throw new IOException(e);
-            }
+            await(syncing);
             super.sync();
         }
 

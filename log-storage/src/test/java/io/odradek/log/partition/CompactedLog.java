@@ -13,7 +13,9 @@ import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
+import io.odradek.log.io.ColdRead;
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.io.SimulatedCrash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -261,7 +263,7 @@ final class CompactedLog {
         cleanedAtMost = Math.max(cleanedAtMost, plan.to());
         OffsetMap map = new OffsetMap(keysMax * 32L, 0.9, Long.MAX_VALUE);
         Cleaning cleaning = log().beginCleaning(plan, rules, map, nowMs);
-        for (var step = cleaning.next(); step != null; step = cleaning.next()) {
+        for (var step = next(cleaning); step != null; step = next(cleaning)) {
             step.run();
             if (step.failure() instanceof SimulatedCrash crash) {
                 throw crash;
@@ -269,6 +271,18 @@ final class CompactedLog {
             cleaning.done(step);
         }
         return cleaning;
+    }
+
+    /** As a shard asks for it: again after every segment that had to be opened. */
+    private static @Nullable CleaningStep next(Cleaning cleaning) throws LogException {
+        Impatience reader = new Impatience();
+        while (true) {
+            try {
+                return reader.<@Nullable CleaningStep, LogException>look(cleaning::next);
+            } catch (ColdRead cold) {
+                cold.bring();
+            }
+        }
     }
 
     Cleaning cleanAll() throws IOException {
