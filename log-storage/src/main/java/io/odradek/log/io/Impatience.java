@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Confined to the shard that owns the files.
  *
  * <p>No reader is put off for ever. It waits after {@value #TRIES_MAX} tries in a row, and for a file that seems as cold
- * after it was read as before: its disk fails, or its file system has a cache of its own (ZFS).
+ * after it was read as before: its file system has a cache of its own (ZFS).
  */
 public final class Impatience {
     static final int TRIES_MAX = 32;
@@ -88,7 +88,7 @@ public final class Impatience {
     }
 
     /** Ends the look that is under way, if any, unless these bytes can be read at once. */
-    public static void beforeRead(SharedFile file, long position, int bytes) {
+    public static void beforeRead(SharedFile file, long position, int bytes) throws IOException {
         @Nullable Impatience reader = reader();
         if (reader != null) {
             reader.require(new Range(file, position, position + bytes));
@@ -104,7 +104,7 @@ public final class Impatience {
     /** Ends the look that is under way, if any, until {@code bringing} has run: for files that are not open yet. */
     public static void putOff(Runnable bringing) {
         if (reader() != null) {
-            throw new Refusal(new ColdRead(bringing));
+            throw new Refusal(new ColdRead(bringing::run));
         }
     }
 
@@ -130,11 +130,13 @@ public final class Impatience {
         }
     }
 
-    private void require(Range range) {
+    private void require(Range range) throws IOException {
         if (isWarm(range)) {
             return;
         }
-        if (lastMiss != null && lastMiss.range.equals(range) && lastMiss.cold.wasBrought()) {
+        @Nullable Miss last = lastMiss;
+        lastMiss = null;
+        if (last != null && last.range.equals(range) && last.cold.wasBrought()) {
             range.file.neverSeemsWarm();
             return;
         }
@@ -152,7 +154,7 @@ public final class Impatience {
         return latest.has(range.file, range.from, (int) (range.to - range.from));
     }
 
-    private static void bring(Range range) {
+    private static void bring(Range range) throws IOException {
         ByteBuffer piece = ByteBuffer.allocate(2 * AROUND_BYTES);
         try (Closeable _ = range.file::release) {
             long to = range.to + AROUND_BYTES;
@@ -162,8 +164,6 @@ public final class Impatience {
                     return;
                 }
             }
-        } catch (IOException e) {
-            // The shard meets it at its next try, and knows what follows from it.
         }
     }
 }

@@ -31,8 +31,9 @@ final class SegmentList {
         /** Whether it is known that no aborted transaction ends in it; of no account once open. */
         boolean abortsNothing;
 
-        /** Whether it can be opened without waiting for the disk. Set by I/O threads, too. */
+        // Whether an I/O thread has read what opening reads, and what it met. Each holds for one opening.
         volatile boolean brought;
+        volatile @Nullable IOException notBrought;
 
         Entry(long baseOffset, @Nullable Segment segment) {
             this.baseOffset = baseOffset;
@@ -93,18 +94,35 @@ final class SegmentList {
         Entry entry = entries.get(i);
         Segment segment = entry.segment;
         if (segment == null) {
-            if (!entry.brought) {
-                Impatience.putOff(() -> {
-                    Segment.bring(disk, directory, entry.baseOffset);
-                    entry.brought = true;
-                });
-            }
-            entry.brought = false;
+            awaitFiles(entry);
             segment = Impatience.whole(
                     () -> Segment.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
             entry.segment = segment;
         }
         return segment;
+    }
+
+    /** Puts an impatient reader off until an I/O thread has brought the segment's files. */
+    private void awaitFiles(Entry entry) throws IOException {
+        if (!entry.brought) {
+            Impatience.putOff(() -> bring(entry));
+        }
+        @Nullable IOException failure = entry.notBrought;
+        entry.brought = false;
+        entry.notBrought = null;
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** On an I/O thread. */
+    private void bring(Entry entry) {
+        try {
+            Segment.bring(disk, directory, entry.baseOffset);
+        } catch (IOException e) {
+            entry.notBrought = e;
+        }
+        entry.brought = true;
     }
 
     /** The aborted transactions that end in a segment; null where there are none. */

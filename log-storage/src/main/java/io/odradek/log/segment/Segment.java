@@ -11,6 +11,7 @@ import io.odradek.log.io.SharedFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,15 +144,15 @@ public final class Segment {
      * Brings what {@link #openSealed} reads into the system's caches: the files' names and the indexes' ends. Changes
      * nothing, so any thread may, whatever happens to the segment meanwhile.
      */
-    public static void bring(Disk disk, Path directory, long baseOffset) {
+    public static void bring(Disk disk, Path directory, long baseOffset) throws IOException {
         ByteBuffer end = ByteBuffer.allocate(EntryFile.PAGE_BYTES_MAX);
         for (String suffix : SegmentFiles.OWN) {
             try (DiskFile file = disk.open(SegmentFiles.of(directory, baseOffset, suffix), Disk.Mode.READ)) {
                 if (!suffix.equals(SegmentFiles.LOG)) {
                     var _ = file.read(end.clear(), Math.max(0, file.size() - end.capacity()));
                 }
-            } catch (IOException e) {
-                // Most have no transaction index. Anything else is met again by whoever opens it.
+            } catch (NoSuchFileException e) {
+                // Most have no transaction index. Whoever opens it knows what else may be missing.
             }
         }
     }

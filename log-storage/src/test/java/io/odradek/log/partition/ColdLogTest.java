@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A shard's looks at a log of which the page cache has nothing: they find the same, and never wait for the disk. */
 final class ColdLogTest {
@@ -161,14 +162,18 @@ final class ColdLogTest {
         }
     }
 
-    @Test
-    void aDiskThatFailsFailsTheLog() throws IOException {
-        Look.READ.at(log);
-        disk.dropCaches();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDiskThatFailsOnceFailsTheLog(boolean segmentIsOpen) throws IOException {
+        if (segmentIsOpen) {
+            Look.READ.at(log);
+            disk.dropCaches();
+            waitedFor.clear();
+        }
         disk.failNext(SimDisk.Operation.READ, 1);
-        LogException e = assertThrows(
-                LogException.class, () -> untilFound(Look.READ, () -> disk.failNext(SimDisk.Operation.READ, 1)));
+        LogException e = assertThrows(LogException.class, () -> untilFound(Look.READ, () -> {}));
         assertEquals(LogException.Category.FAILED, e.category());
+        assertEquals(List.of(), waitedFor);
     }
 
     @Test
