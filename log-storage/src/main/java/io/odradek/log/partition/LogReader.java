@@ -98,21 +98,36 @@ final class LogReader {
     List<AbortedTransaction> aborted(long from, long to, int indexIntervalBytes) throws IOException {
         List<AbortedTransaction> found = new ArrayList<>();
         for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
-            @Nullable AbortedIndex index = segments.aborted(i, indexIntervalBytes);
-            if (index == null || index.count() == 0) {
-                continue;
-            }
-            for (int entry = index.firstEndingFrom(from); entry < index.count(); entry++) {
-                AbortedTransaction transaction = index.get(entry);
-                if (transaction.firstOffset() < to) {
-                    found.add(transaction);
-                }
-                if (transaction.lastStableOffset() >= to) {
-                    return found; // Whatever ended later began behind what was asked for.
-                }
+            @Nullable Aborts known = segments.aborts(i);
+            long stable = known != null && known.firstOffset() >= to
+                    ? known.lastStableOffset()
+                    : addAborted(found, i, segments.get(i, indexIntervalBytes).aborted(), from, to);
+            if (stable >= to) {
+                break; // Whatever ended later began behind what was asked for.
             }
         }
         return found;
+    }
+
+    /** Of segment {@code i}; returns the last stable offset at the marker where it stopped. */
+    private long addAborted(List<AbortedTransaction> found, int i, AbortedIndex index, long from, long to)
+            throws IOException {
+        int start = index.firstEndingFrom(from);
+        long first = Aborts.NONE.firstOffset();
+        long stable = Aborts.NONE.lastStableOffset();
+        int entry = start;
+        for (; entry < index.count() && stable < to; entry++) {
+            AbortedTransaction transaction = index.get(entry);
+            if (transaction.firstOffset() < to) {
+                found.add(transaction);
+            }
+            first = Math.min(first, transaction.firstOffset());
+            stable = Math.max(stable, transaction.lastStableOffset());
+        }
+        if (start == 0 && entry == index.count()) {
+            segments.learn(i, new Aborts(first, stable));
+        }
+        return stable;
     }
 
     private static ReadOutcome slice(

@@ -4,7 +4,6 @@ import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.Impatience;
 import io.odradek.log.io.Invariants;
-import io.odradek.log.segment.AbortedIndex;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -28,8 +27,8 @@ final class SegmentList {
 
         CleanPlan.@Nullable Sealed facts;
 
-        /** Whether it is known that no aborted transaction ends in it; of no account once open. */
-        boolean abortsNothing;
+        @Nullable
+        Aborts aborts;
 
         // Whether an I/O thread has read what opening reads, and what it met. Each holds for one opening.
         volatile boolean brought;
@@ -125,20 +124,25 @@ final class SegmentList {
         entry.brought = true;
     }
 
-    /** The aborted transactions that end in a segment; null where there are none. */
+    /** What is known of a segment's aborted transactions without opening it; null where that is nothing. */
     @Nullable
-    AbortedIndex aborted(int i, int indexIntervalBytes) throws IOException {
+    Aborts aborts(int i) throws IOException {
         Entry entry = entries.get(i);
-        if (entry.segment == null) {
-            if (!entry.abortsNothing) {
-                entry.abortsNothing =
-                        !disk.exists(SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.TRANSACTION_INDEX));
-            }
-            if (entry.abortsNothing) {
-                return null;
-            }
+        if (entry.aborts == null
+                && entry.segment == null
+                && !disk.exists(SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.TRANSACTION_INDEX))) {
+            entry.aborts = Aborts.NONE;
         }
-        return get(i, indexIntervalBytes).aborted();
+        return entry.aborts;
+    }
+
+    /** A reader has seen all aborted transactions of a segment. The active one may get more. */
+    void learn(int i, Aborts aborts) {
+        Entry entry = entries.get(i);
+        if (i + 1 < entries.size() && entry.aborts == null) {
+            entry.aborts = aborts;
+            Impatience.progressed();
+        }
     }
 
     /** The bytes of all batches. Opens the segments that were not looked at yet. */
@@ -282,7 +286,7 @@ final class SegmentList {
     void activate(int indexIntervalBytes, long endOffset) throws IOException {
         Entry entry = entries.getLast();
         entry.facts = null;
-        entry.abortsNothing = false;
+        entry.aborts = null;
         if (entry.segment == null) {
             entry.segment = Segment.openSealed(disk, directory, entry.baseOffset, endOffset, indexIntervalBytes);
         }

@@ -11,8 +11,10 @@ import io.odradek.log.clean.CleanRules;
 import io.odradek.log.io.ColdRead;
 import io.odradek.log.io.Impatience;
 import io.odradek.log.io.SimDisk;
+import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
+import java.lang.ScopedValue.CallableOp;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,9 +109,13 @@ final class ColdLogTest {
     }
 
     private Object untilFound(Look look, Meanwhile meanwhile) throws IOException {
+        return untilFound(() -> look.at(log), meanwhile);
+    }
+
+    private Object untilFound(CallableOp<Object, IOException> look, Meanwhile meanwhile) throws IOException {
         for (tries = 1; tries < 1_000; tries++) {
             try {
-                return reader.look(() -> look.at(log));
+                return reader.look(look);
             } catch (ColdRead cold) {
                 disk.onColdRead(_ -> {});
                 cold.bring();
@@ -141,6 +147,58 @@ final class ColdLogTest {
             log.releaseHandles();
             disk.dropCaches();
         }));
+    }
+
+    @Test
+    void aLongTransactionIsFoundBehindMoreSegmentsWithAbortsThanAReaderHasTries() throws IOException, ColdRead {
+        long from = log.logEndOffset();
+        begin(1, 10);
+        for (int producer = 2; producer < 50; producer++) {
+            begin(producer, 150_000);
+            abort(producer);
+        }
+        long marker = log.logEndOffset();
+        abort(1);
+        begin(50, 150_000);
+        openCold();
+
+        var expected = List.of(new AbortedTransaction(1, from, marker, marker + 1));
+        assertEquals(expected, untilFound(() -> log.aborted(from, from + 1), () -> {}));
+        assertEquals(List.of(), waitedFor);
+
+        log.releaseHandles();
+        disk.dropCaches();
+        assertEquals(expected, untilFound(() -> log.aborted(from, from + 1), () -> {}));
+        assertEquals(List.of(), waitedFor);
+        assertTrue(tries < 5, "only the first segment and the marker's are opened again: " + tries);
+    }
+
+    @Test
+    void nothingIsRememberedOfTheAbortsOfASegmentThatTakesRecordsAgain() throws IOException {
+        begin(1, 150_000);
+        begin(1_000_001, 150_000); // In a segment without earlier aborts.
+        begin(1_000_000, 10);
+        long end = log.logEndOffset();
+        begin(2, 150_000);
+        assertEquals(List.of(), log.aborted(end - 1, end));
+
+        log.truncateTo(end - 1);
+        begin(3, 10);
+        assertEquals(List.of(), log.aborted(end - 1, end));
+        abort(3);
+        begin(4, 150_000);
+        begin(5, 150_000);
+        assertEquals(List.of(new AbortedTransaction(3, end - 1, end, end - 3)), log.aborted(end - 1, end));
+    }
+
+    private void begin(long producer, int bytes) throws IOException {
+        BatchBuilder batch = new BatchBuilder().add(BATCHES, null, ByteBuffer.allocate(bytes));
+        log.appendAsLeader(
+                batch.producer(producer, (short) 0, 0).transactional().build(), 0, BATCHES);
+    }
+
+    private void abort(long producer) throws IOException {
+        log.appendMarker(producer, (short) 0, new TransactionMarker(false, 0), 0, BATCHES);
     }
 
     @Test
