@@ -46,6 +46,7 @@ final class TopicLife {
     private final Map<Integer, Integer> leaders = new HashMap<>();
     private final List<Partition> partitions = new ArrayList<>();
     private int reading;
+    private boolean refreshing;
 
     /**
      * @param life numbers the lives of one name from 1
@@ -91,7 +92,12 @@ final class TopicLife {
         return text.toString();
     }
 
+    /** Asks again who leads, unless that is being asked already. */
     private void refresh() {
+        if (refreshing) {
+            return;
+        }
+        refreshing = true;
         client.call(
                 client.anyBroker(),
                 MetadataRequest.builder()
@@ -101,12 +107,13 @@ final class TopicLife {
                         .build(),
                 METADATA_VERSION,
                 answer -> {
+                    refreshing = false;
                     var topic = ((MetadataResponse) answer).topics().getFirst();
                     for (MetadataResponsePartition partition : topic.partitions()) {
                         leaders.put(partition.partitionIndex(), partition.leaderId());
                     }
                 },
-                why -> {});
+                why -> refreshing = false);
     }
 
     private final class Partition {
