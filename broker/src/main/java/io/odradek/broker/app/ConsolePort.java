@@ -2,6 +2,7 @@ package io.odradek.broker.app;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsConfigurator;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
 import io.odradek.broker.config.OwnClient;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +33,7 @@ final class ConsolePort implements AutoCloseable {
     private final ConsoleGate gate;
     private final HttpPort port;
 
-    private ConsolePort(ConsoleGate gate, HostPort at, @Nullable SSLContext tls) throws IOException {
+    private ConsolePort(ConsoleGate gate, HostPort at, @Nullable HttpsConfigurator tls) throws IOException {
         this.gate = gate;
         this.port = HttpPort.open(
                 at, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
@@ -63,7 +63,8 @@ final class ConsolePort implements AutoCloseable {
                 ConsoleGate.refuseStrangers(host.isLoopbackAddress(), client);
                 way = () -> Optional.of(client);
             }
-            SSLContext tls = address.group(1) == null ? null : WebTls.open(new TlsPlan(config, plan).console(), disk);
+            HttpsConfigurator tls =
+                    address.group(1) == null ? null : WebTls.open(new TlsPlan(config, plan).console(), disk);
             if (tls == null && !host.isLoopbackAddress()) {
                 LOG.warn(
                         "Passwords reach the console unencrypted: write console.listener=https://{}, unless a proxy before it encrypts.",

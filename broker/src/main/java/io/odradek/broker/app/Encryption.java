@@ -45,11 +45,7 @@ final class Encryption {
         for (Listener listener : plan.listeners()) {
             Optional<TlsSettings> settings = encryption.settings(listener.name());
             if (settings.isPresent()) {
-                try {
-                    byListener.put(listener.name(), Tls.open(settings.get(), disk));
-                } catch (TlsException e) {
-                    throw unusable(listener.name(), e);
-                }
+                byListener.put(listener.name(), open(listener.name(), settings.get(), disk));
             }
         }
         List<KeyRing<?>> all = new ArrayList<>();
@@ -64,6 +60,20 @@ final class Encryption {
             return new Encryption(byListener, access(config, plan, between.get(), tls), all);
         } catch (TlsException e) {
             throw unusable(plan.controllers(), e);
+        }
+    }
+
+    private static Tls open(String listener, TlsSettings settings, Disk disk) throws StartupException {
+        try {
+            Tls tls = Tls.open(settings, disk);
+            if (!tls.isNative()) {
+                LOG.info(
+                        "The listener {} encrypts with the JDK's TLS, which takes more CPU time: BoringSSL does not load here, or cannot keep to ssl.cipher.suites.",
+                        listener);
+            }
+            return tls;
+        } catch (TlsException e) {
+            throw unusable(listener, e);
         }
     }
 

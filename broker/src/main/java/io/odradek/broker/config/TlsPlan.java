@@ -90,6 +90,7 @@ public final class TlsPlan {
                         config.ofListener(listener, TlsKeys.TRUSTSTORE_CERTIFICATES)),
                 clientAuth,
                 config.ofListener(listener, TlsKeys.PROTOCOLS),
+                config.ofListener(listener, TlsKeys.CIPHER_SUITES),
                 rules(listener),
                 !config.ofListener(listener, TlsKeys.ENDPOINT_CHECK).isEmpty());
     }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadFactory;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** A port that speaks HTTP, at which nobody is held up by others who stop half-way. Thread-safe. */
@@ -39,7 +38,8 @@ public final class HttpPort implements AutoCloseable {
      * @param threads one for each request, of which there are never many
      * @throws IOException when the address cannot be had; the end of a sentence
      */
-    public static HttpPort open(HostPort at, @Nullable SSLContext tls, ThreadFactory threads, HttpHandler handler)
+    public static HttpPort open(
+            HostPort at, @Nullable HttpsConfigurator tls, ThreadFactory threads, HttpHandler handler)
             throws IOException {
         var address =
                 at.host().isEmpty() ? new InetSocketAddress(at.port()) : new InetSocketAddress(at.host(), at.port());
@@ -59,9 +59,9 @@ public final class HttpPort implements AutoCloseable {
         return new HttpPort(server, visitors);
     }
 
-    private static HttpServer encrypting(InetSocketAddress address, SSLContext tls) throws IOException {
+    private static HttpServer encrypting(InetSocketAddress address, HttpsConfigurator tls) throws IOException {
         HttpsServer server = HttpsServer.create(address, BACKLOG);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.setHttpsConfigurator(tls);
         return server;
     }
 

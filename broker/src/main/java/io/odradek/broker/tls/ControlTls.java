@@ -9,6 +9,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import javax.net.ssl.TrustManagerFactory;
@@ -19,12 +20,14 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class ControlTls {
     private final TlsSettings settings;
+    private final Offer offer;
     private final KeyRing<Contexts> ring;
 
     private record Contexts(SslContext accepting, SslContext connecting) {}
 
     private ControlTls(TlsSettings settings, Disk disk) throws TlsException {
         this.settings = settings;
+        this.offer = settings.offer();
         this.ring = new KeyRing<>(settings, disk, this::contexts);
     }
 
@@ -73,8 +76,12 @@ public final class ControlTls {
     }
 
     private SslContext common(SslContextBuilder builder) throws IOException {
-        return GrpcSslContexts.configure(builder)
-                .protocols(settings.safeProtocols())
-                .build();
+        if (offer.suites().isEmpty()) {
+            GrpcSslContexts.configure(builder);
+        } else {
+            // The JDK keeps to any choice of suites, and little is encrypted here.
+            GrpcSslContexts.configure(builder, SslProvider.JDK).ciphers(offer.suites());
+        }
+        return builder.protocols(offer.protocols()).build();
     }
 }

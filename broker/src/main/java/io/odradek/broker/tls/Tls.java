@@ -23,12 +23,18 @@ public final class Tls {
     public static final int PORTION_BYTES = 264 << 10;
 
     private final TlsSettings settings;
+    private final Offer offer;
+    private final SslProvider provider;
     private final KeyRing<Contexts> ring;
 
     private record Contexts(SslContext accepting, SslContext connecting) {}
 
     private Tls(TlsSettings settings, Disk disk) throws TlsException {
         this.settings = settings;
+        this.offer = settings.offer();
+        this.provider = OpenSsl.isAvailable() && offer.fitsBoringSsl(OpenSsl::isCipherSuiteAvailable)
+                ? SslProvider.OPENSSL
+                : SslProvider.JDK;
         this.ring = new KeyRing<>(settings, disk, this::contexts);
     }
 
@@ -62,6 +68,11 @@ public final class Tls {
         return ring;
     }
 
+    /** Whether BoringSSL encrypts; else the JDK does. */
+    public boolean isNative() {
+        return provider != SslProvider.JDK;
+    }
+
     /** Whether everybody has to show a certificate. */
     public boolean asksForCertificates() {
         return settings.asksForCertificates();
@@ -79,10 +90,11 @@ public final class Tls {
                 common(connecting).build());
     }
 
-    private SslContextBuilder common(SslContextBuilder builder) throws TlsException {
-        return builder.sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+    private SslContextBuilder common(SslContextBuilder builder) {
+        return builder.sslProvider(provider)
                 // No other thread would do the handshake's work.
                 .option(OpenSslContextOption.USE_TASKS, false)
-                .protocols(settings.safeProtocols());
+                .protocols(offer.protocols())
+                .ciphers(offer.suites().isEmpty() ? null : offer.suites());
     }
 }

@@ -16,27 +16,19 @@ public record TlsSettings(
         KeyFile trust,
         ClientAuth clientAuth,
         List<String> protocols,
+        List<String> suites,
         PrincipalRules rules,
         boolean checksHosts) {
-
-    /** Those that are safe. */
-    private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
     boolean asksForCertificates() {
         return clientAuth == ClientAuth.REQUIRE;
     }
 
     /**
-     * @throws TlsException when none is left
+     * @throws TlsException when no handshake could succeed
      */
-    List<String> safeProtocols() throws TlsException {
-        List<String> safe = VERSIONS.stream()
-                .filter(version -> protocols.stream().anyMatch(version::equalsIgnoreCase))
-                .toList();
-        if (safe.isEmpty()) {
-            throw new TlsException("ssl.enabled.protocols has neither TLSv1.3 nor TLSv1.2");
-        }
-        return safe;
+    Offer offer() throws TlsException {
+        return Offer.of(protocols, suites);
     }
 
     /** Nothing of it is for logs. */

@@ -1,11 +1,14 @@
 package io.odradek.broker.tls;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /** A node's key for a port that the JDK serves. */
 public final class WebTls {
@@ -16,8 +19,19 @@ public final class WebTls {
      *
      * @throws TlsException when they cannot be used
      */
-    public static SSLContext open(TlsSettings settings, Disk disk) throws TlsException {
-        return new KeyRing<>(settings, disk, WebTls::context).current();
+    public static HttpsConfigurator open(TlsSettings settings, Disk disk) throws TlsException {
+        Offer offer = settings.offer();
+        return new HttpsConfigurator(new KeyRing<>(settings, disk, WebTls::context).current()) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+                parameters.setProtocols(offer.protocols().toArray(String[]::new));
+                if (!offer.suites().isEmpty()) {
+                    parameters.setCipherSuites(offer.suites().toArray(String[]::new));
+                }
+                connection.setSSLParameters(parameters);
+            }
+        };
     }
 
     private static SSLContext context(Keys keys) throws GeneralSecurityException, IOException {

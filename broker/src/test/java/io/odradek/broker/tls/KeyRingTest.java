@@ -40,6 +40,7 @@ final class KeyRingTest {
                 new KeyFile("ssl.truststore.location", "PEM", trusted.toString(), "", ""),
                 ClientAuth.REQUIRE,
                 List.of("TLSv1.3"),
+                List.of(),
                 PrincipalRules.parse(RULES),
                 true);
     }

@@ -59,6 +59,13 @@ public final class TlsKeys {
                     ValueRule.list(),
                     "Versions of TLS. Older ones are passed over.")
             .vital();
+    public static final ConfigKey<List<String>> CIPHER_SUITES = key(
+                    "ssl.cipher.suites",
+                    ConfigType.LIST,
+                    "",
+                    ValueRule.list(),
+                    "The only cipher suites that are agreed on, by the JDK's names; nothing: the TLS library's defaults. A version of TLS for which none is named is not spoken.")
+            .vital();
     public static final ConfigKey<String> PRINCIPAL_RULES = ofString(
                     "ssl.principal.mapping.rules",
                     "DEFAULT",
@@ -85,6 +92,7 @@ public final class TlsKeys {
             TRUSTSTORE_CERTIFICATES,
             CLIENT_AUTH,
             PROTOCOLS,
+            CIPHER_SUITES,
             PRINCIPAL_RULES,
             ENDPOINT_CHECK);
 
