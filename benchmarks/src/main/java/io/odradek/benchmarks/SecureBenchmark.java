@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -76,7 +77,10 @@ record SecureBenchmark(int seconds) implements Benchmark {
     public void run(Turn turn) throws Exception {
         var sealed = SealedListener.with(
                 Path.of("benchmarks/target/keys"), new Distribution(Path.of("deploy/target/odradek")));
-        var cluster = turn.warm(sealed.settings(), warm -> warmUp(warm, sealed));
+        var settings = new HashMap<>(sealed.settings());
+        // The system's: the servers' defaults differ.
+        settings.put("socket.send.buffer.bytes", "-1");
+        var cluster = turn.warm(settings, warm -> warmUp(warm, sealed));
         for (User user : use(cluster, sealed)) {
             user.written.tell(turn, user.how + ", write");
             user.read.tell(turn, user.how + ", read");
