@@ -63,6 +63,7 @@ final class TlsIT {
 
     private final int known = Ports.free() / 10;
     private final int sealed = Ports.free() / 10;
+    private final int console = Ports.free() / 10;
     private final Certificates certificates;
     private final Path nodes;
     private final ProcessCluster cluster;
@@ -83,6 +84,7 @@ final class TlsIT {
                         "listener.security.protocol.map",
                         "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,KNOWN:SSL,SEALED:SASL_SSL")
                 .with("inter.broker.listener.name", "KNOWN")
+                .with("console.listener", "https://127.0.0.1:%d{node}".formatted(console))
                 .with("ssl.keystore.type", "pem")
                 .with("ssl.keystore.location", nodes.toString())
                 .with("ssl.truststore.type", "PEM")
@@ -275,21 +277,27 @@ final class TlsIT {
     /** Within the ten seconds that the documentation names, and some to spare. */
     @Test
     void anExchangedCertificateIsTakenUpWithoutARestart() throws Exception {
-        BigInteger before = shownNumber();
+        BigInteger before = shownNumber(sealed);
+        Await.until(
+                "the console",
+                Duration.ofSeconds(30),
+                () -> shownNumber(console).equals(before));
         Path newer = certificates.pem(certificates.sign("newer", "CN=node,O=Odradek", "-1d", 30));
         Files.move(newer, nodes, StandardCopyOption.ATOMIC_MOVE);
-        Await.until(
-                "the new certificate is shown",
-                Duration.ofSeconds(30),
-                () -> !shownNumber().equals(before));
+        for (int ports : List.of(sealed, console)) {
+            Await.until(
+                    "the new certificate is shown at " + ports + "1",
+                    Duration.ofSeconds(30),
+                    () -> !shownNumber(ports).equals(before));
+        }
     }
 
     /** Of the certificate that a client gets to see. */
-    private BigInteger shownNumber() throws Exception {
+    private BigInteger shownNumber(int ports) throws Exception {
         var context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new Anybody()}, null);
         try (var socket = (SSLSocket) context.getSocketFactory()
-                .createSocket(InetAddress.getLoopbackAddress(), Integer.parseInt(sealed + "1"))) {
+                .createSocket(InetAddress.getLoopbackAddress(), Integer.parseInt(ports + "1"))) {
             socket.startHandshake();
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
         }

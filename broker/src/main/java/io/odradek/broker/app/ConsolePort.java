@@ -2,7 +2,6 @@ package io.odradek.broker.app;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpsConfigurator;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
 import io.odradek.broker.config.OwnClient;
@@ -16,6 +15,7 @@ import io.odradek.controller.image.config.OperationKeys;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,11 +32,13 @@ final class ConsolePort implements AutoCloseable {
 
     private final ConsoleGate gate;
     private final HttpPort port;
+    private final Thread renewal;
 
-    private ConsolePort(ConsoleGate gate, HostPort at, @Nullable HttpsConfigurator tls) throws IOException {
+    private ConsolePort(ConsoleGate gate, HostPort at, @Nullable WebTls tls) throws IOException {
         this.gate = gate;
         this.port = HttpPort.open(
                 at, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
+        this.renewal = Encryption.keepUp(tls == null ? List.of() : List.of(tls.keys()));
     }
 
     /** Empty where none is wanted or can be had: a node does its work without one, too. */
@@ -63,8 +65,7 @@ final class ConsolePort implements AutoCloseable {
                 ConsoleGate.refuseStrangers(host.isLoopbackAddress(), client);
                 way = () -> Optional.of(client);
             }
-            HttpsConfigurator tls =
-                    address.group(1) == null ? null : WebTls.open(new TlsPlan(config, plan).console(), disk);
+            WebTls tls = address.group(1) == null ? null : WebTls.open(new TlsPlan(config, plan).console(), disk);
             if (tls == null && !host.isLoopbackAddress()) {
                 LOG.warn(
                         "Passwords reach the console unencrypted: write console.listener=https://{}, unless a proxy before it encrypts.",
@@ -109,6 +110,7 @@ final class ConsolePort implements AutoCloseable {
 
     @Override
     public void close() {
+        renewal.interrupt();
         port.close();
         gate.close();
     }

@@ -107,6 +107,11 @@ final class Encryption {
 
     /** Looks for exchanged certificates, again and again, until the thread is interrupted. */
     Thread keepUp() {
+        return keepUp(all);
+    }
+
+    /** The same for other keys than the listeners'. */
+    static Thread keepUp(List<KeyRing<?>> all) {
         return Thread.ofVirtual().name("odradek-certificates").start(() -> {
             try {
                 while (!all.isEmpty()) {

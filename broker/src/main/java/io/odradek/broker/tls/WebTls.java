@@ -7,40 +7,71 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyStoreBuilderParameters;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/** A node's key for a port that the JDK serves. */
-public final class WebTls {
-    private WebTls() {}
+/** Encrypts a port that the JDK serves, with the node's key that is on the disk now. Thread-safe. */
+public final class WebTls extends HttpsConfigurator {
+    private static final char[] NO_PASSWORD = {};
 
-    /**
-     * With the keys that are on the disk now.
-     *
-     * @throws TlsException when they cannot be used
-     */
-    public static HttpsConfigurator open(TlsSettings settings, Disk disk) throws TlsException {
-        Offer offer = settings.offer();
-        return new HttpsConfigurator(new KeyRing<>(settings, disk, WebTls::context).current()) {
-            @Override
-            public void configure(HttpsParameters connection) {
-                SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
-                parameters.setProtocols(offer.protocols().toArray(String[]::new));
-                if (!offer.suites().isEmpty()) {
-                    parameters.setCipherSuites(offer.suites().toArray(String[]::new));
-                }
-                connection.setSSLParameters(parameters);
-            }
-        };
+    private final Offer offer;
+    private final KeyRing<KeyStore> ring;
+
+    private WebTls(Offer offer, KeyRing<KeyStore> ring) throws GeneralSecurityException {
+        super(context(ring));
+        this.offer = offer;
+        this.ring = ring;
     }
 
-    private static SSLContext context(Keys keys) throws GeneralSecurityException, IOException {
-        char[] none = {};
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    /**
+     * @throws TlsException when the keys cannot be used
+     */
+    public static WebTls open(TlsSettings settings, Disk disk) throws TlsException {
+        try {
+            return new WebTls(settings.offer(), new KeyRing<>(settings, disk, WebTls::store));
+        } catch (GeneralSecurityException e) {
+            throw Keys.unusable(settings.keys(), e);
+        }
+    }
+
+    /** Which keys it uses. */
+    public KeyRing<?> keys() {
+        return ring;
+    }
+
+    @Override
+    public void configure(HttpsParameters connection) {
+        SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+        parameters.setProtocols(offer.protocols().toArray(String[]::new));
+        if (!offer.suites().isEmpty()) {
+            parameters.setCipherSuites(offer.suites().toArray(String[]::new));
+        }
+        connection.setSSLParameters(parameters);
+    }
+
+    private static KeyStore store(Keys keys) throws GeneralSecurityException, IOException {
+        // PKCS12 would derive a key from the password for every handshake.
+        KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        store.setKeyEntry("own", keys.key(), none, keys.certificates());
-        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(store, none);
+        store.setKeyEntry("own", keys.key(), NO_PASSWORD, keys.certificates());
+        return store;
+    }
+
+    /** The JDK's server keeps its first context, so that one asks the ring at every handshake. */
+    private static SSLContext context(KeyRing<KeyStore> ring) throws GeneralSecurityException {
+        KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+        managers.init(new KeyStoreBuilderParameters(new KeyStore.Builder() {
+            @Override
+            public KeyStore getKeyStore() {
+                return ring.current();
+            }
+
+            @Override
+            public KeyStore.ProtectionParameter getProtectionParameter(String alias) {
+                return new KeyStore.PasswordProtection(NO_PASSWORD);
+            }
+        }));
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(managers.getKeyManagers(), null, null);
         return context;
