@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /**
  * Free loopback ports below the range the kernel takes for outgoing connections: while a killed
@@ -15,16 +14,24 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Ports {
     private static final int LOWEST = 15_000;
     private static final int HIGHEST = 32_000;
-    private static final Set<Integer> given = new HashSet<>();
+
+    /** Each JVM that runs tests side by side has this many blocks of ten ports to itself. */
+    private static final int BLOCKS = (HIGHEST - LOWEST) / 10 / Fork.COUNT;
+
+    private static int nextBlock = ThreadLocalRandom.current().nextInt(BLOCKS);
 
     private Ports() {}
 
-    public static synchronized int free() {
-        for (int attempt = 0; attempt < 1_000; attempt++) {
-            int port = ThreadLocalRandom.current().nextInt(LOWEST / Fork.COUNT, HIGHEST / Fork.COUNT) * Fork.COUNT
-                    + Fork.INDEX;
-            if (isFree(port) && given.add(port)) {
-                return port;
+    public static int free() {
+        return freeTen() * 10;
+    }
+
+    /** Ten free ports, given without their last digit. Blocks are used in rotation, so a stopped node keeps its ports. */
+    public static synchronized int freeTen() {
+        for (int attempt = 0; attempt < BLOCKS; attempt++) {
+            int block = LOWEST / 10 + Fork.INDEX * BLOCKS + nextBlock++ % BLOCKS;
+            if (IntStream.range(0, 10).allMatch(digit -> isFree(block * 10 + digit))) {
+                return block;
             }
         }
         throw new IllegalStateException("no free port between " + LOWEST + " and " + HIGHEST + " on 127.0.0.1");

@@ -83,7 +83,7 @@ public record SealedListener(Path keys) {
 
     /** Of all nodes, but for the last digit, which is the node's id. */
     private static int ports() {
-        return Ports.free() / 10;
+        return Ports.freeTen();
     }
 
     /** Lets {@link #USER} in, and gives him a right to everything that clients use. */

@@ -21,9 +21,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Inventory {
     private static final Set<ConfigEntry.ConfigSource> SET = Set.of(
+            ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG,
             ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG,
             ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG,
             ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
@@ -58,6 +61,7 @@ final class Inventory {
         inventory.settings();
         inventory.groups();
         inventory.topics();
+        inventory.lines.addAll(StoredTokens.inventory(cluster));
         return inventory.lines;
     }
 
@@ -109,6 +113,13 @@ final class Inventory {
         }
         for (var group : types.entrySet()) {
             lines.add("group " + group.getKey() + ": " + group.getValue());
+            if (group.getValue().equals(GroupType.SHARE.toString())) {
+                shareGroup(group.getKey());
+                continue;
+            }
+            if (group.getValue().equals(GroupType.STREAMS.toString())) {
+                topology(group.getKey());
+            }
             var offsets = admin.listConsumerGroupOffsets(group.getKey())
                     .partitionsToOffsetAndMetadata()
                     .get();
@@ -123,6 +134,36 @@ final class Inventory {
                     .sorted()
                     .forEach(lines::add);
         }
+    }
+
+    private void shareGroup(String group) throws Exception {
+        configs(new ConfigResource(ConfigResource.Type.GROUP, group));
+        admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo(group)
+                .get()
+                .forEach((partition, info) ->
+                        lines.add("start offset of %s in %s: %d".formatted(group, partition, info.startOffset())));
+    }
+
+    private void topology(String group) throws Exception {
+        for (var described :
+                admin.describeStreamsGroups(List.of(group)).all().get().values()) {
+            described
+                    .subtopologies()
+                    .forEach(part -> lines.add("subtopology %s of %s reads %s"
+                            .formatted(part.subtopologyId(), group, part.sourceTopics())));
+        }
+    }
+
+    /** What read_committed returns, and the producer id of each transactional id. */
+    private void transactions(String topic) throws Exception {
+        var read = TopicReader.readAll(cluster.client(Map.of("isolation.level", "read_committed")), topic, 1);
+        read.getFirst().forEach(record -> lines.add("%s-0 committed @%d".formatted(topic, record.offset())));
+        admin.listTransactions().all().get().stream()
+                .map(listed ->
+                        "transactional id %s: producer %d".formatted(listed.transactionalId(), listed.producerId()))
+                .sorted()
+                .forEach(lines::add);
     }
 
     private void topics() throws Exception {
@@ -144,6 +185,9 @@ final class Inventory {
             boolean compacted = lines.contains("setting of topic " + name + ": cleanup.policy=compact");
             var read = TopicReader.readAll(
                     cluster.client(Map.of()), name, topic.partitions().size());
+            if (name.equals(CoordinatorData.TRANSACTED)) {
+                transactions(name);
+            }
             for (var partition : read) {
                 records(partition, compacted);
                 if (!compacted) {

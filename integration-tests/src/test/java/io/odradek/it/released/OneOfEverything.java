@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives three empty nodes one of everything that is kept on disks. The last things are written
- * while node 3 is dead by kill -9.
+ * while node 3 is stopped.
  */
 final class OneOfEverything {
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -67,7 +67,10 @@ final class OneOfEverything {
         everything.compacted();
         everything.groups();
         everything.settings();
-        everything.withADeadNode();
+        var coordinators = new CoordinatorData(cluster);
+        coordinators.write();
+        everything.withAStoppedNode();
+        coordinators.leaveATransactionOpen();
     }
 
     private void records() throws Exception {
@@ -184,11 +187,11 @@ final class OneOfEverything {
         cluster.admin().createAcls(List.of(acl)).all().get();
     }
 
-    private void withADeadNode() throws Exception {
+    private void withAStoppedNode() throws Exception {
         create("outlived", 3, Map.of("min.insync.replicas", "2"));
         for (int i = 0; i < 3 * RECORDS; i++) {
             if (i == RECORDS) {
-                cluster.node(3).kill();
+                cluster.node(3).stop(SOON);
             }
             write("lz4", List.of(record("outlived", i % 3, i, "written-" + i, i)));
         }

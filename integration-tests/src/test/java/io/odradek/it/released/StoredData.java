@@ -9,7 +9,6 @@ import io.odradek.it.cluster.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
 record StoredData(Path folder) {
     private static final String ARCHIVE = "data.tar.xz";
     private static final String CONTENTS = "contents.txt";
-    private static final Duration SOON = Duration.ofSeconds(60);
 
     private static final Map<String, String> SETTINGS = Map.of(
             "log.dirs", "{dir}/data,{dir}/more",
@@ -46,24 +44,30 @@ record StoredData(Path folder) {
         }
     }
 
-    private static ClusterSpec spec(String name) {
+    private ClusterSpec spec(String name) {
         var spec = ClusterSpec.combined(name, 3);
         for (var setting : SETTINGS.entrySet()) {
             spec = spec.with(setting.getKey(), setting.getValue());
         }
-        return spec;
+        return isRelease1()
+                ? spec
+                : StoredTokens.enable(spec)
+                        .with("transaction.state.log.num.partitions", "3")
+                        .with("share.coordinator.state.topic.num.partitions", "3");
     }
 
-    /** Has the distribution write it, ends node 3 by kill -9 and the others in order. */
+    /** Release 1 has no transactions, share groups, streams groups or tokens. */
+    boolean isRelease1() {
+        return folder.endsWith("492c327");
+    }
+
+    /** Has the distribution write it, with a clean stop of node 3 and kill -9 of the others, which leave their journals. */
     void write(Distribution dist) throws Exception {
         List<String> contents;
         try (var cluster = ProcessCluster.start(spec("stored"), dist)) {
             OneOfEverything.write(cluster);
             contents = Inventory.of(cluster);
-            cluster.node(1).terminate();
-            cluster.node(2).terminate();
-            cluster.node(1).waitForExit(SOON);
-            cluster.node(2).waitForExit(SOON);
+            cluster.killAll();
             pack(cluster);
         }
         var lines = new ArrayList<String>();

@@ -1,17 +1,24 @@
 package io.odradek.it.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
+import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.queue.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -50,6 +57,13 @@ final class StoredDataIT {
             assertSame(data.contents(), Inventory.of(cluster));
             Repeat.isNoticed(cluster);
 
+            Await.until(
+                    "the open transaction is aborted",
+                    SOON,
+                    () -> cluster.admin().listTransactions().all().get().stream()
+                            .map(TransactionListing::state)
+                            .allMatch(state -> state == TransactionState.COMPLETE_ABORT
+                                    || state == TransactionState.COMPLETE_COMMIT));
             List<String> whole = new ArrayList<>(data.contents());
             whole.addAll(writeOn(cluster));
             assertSame(whole, Inventory.of(cluster));
@@ -59,6 +73,27 @@ final class StoredDataIT {
             startAll(cluster);
             assertSame(whole, Inventory.of(cluster));
             Repeat.isNoticed(cluster);
+            if (!data.isRelease1()) {
+                onlyUnfinishedTasksAreDelivered(cluster);
+            }
+        }
+    }
+
+    private static void onlyUnfinishedTasksAreDelivered(ProcessCluster cluster) {
+        var settings = cluster.client(Map.of("group.id", CoordinatorData.SHARE_GROUP));
+        try (var workers = new Workers(1, settings, CoordinatorData.QUEUE, _ -> AcknowledgeType.ACCEPT)) {
+            Await.until(
+                    "the newest record is delivered",
+                    SOON,
+                    () -> workers.deliveries().stream()
+                            .anyMatch(one -> one.value().equals("new")));
+            var stored = workers.deliveries().stream()
+                    .filter(one -> !one.value().equals("new"))
+                    .toList();
+            assertEquals(
+                    CoordinatorData.RELEASED,
+                    stored.stream().map(Workers.Delivery::offset).collect(Collectors.toSet()));
+            assertTrue(stored.stream().allMatch(one -> one.count() > 1), () -> "delivery counts were lost: " + stored);
         }
     }
 
@@ -78,6 +113,9 @@ final class StoredDataIT {
             for (String topic : cluster.admin().listTopics().names().get()) {
                 var record = new ProducerRecord<>(topic, 0, 0L, "later", "new");
                 long offset = producer.send(record).get().offset();
+                if (topic.equals(CoordinatorData.TRANSACTED)) {
+                    lines.add(topic + "-0 committed @" + offset);
+                }
                 lines.add(
                         topic.equals("compacted")
                                 ? "compacted-0 latest later=new"

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.CommittingMember;
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dupgrade.back=true} it goes back and forth, and again with features finalized.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class UpgradeIT {
     private static final String TOPIC = "load";
     private static final int PARTITIONS = 6;
