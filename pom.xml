@@ -40,6 +40,12 @@
     <java.release>25</java.release>
     <format.skip>false</format.skip>
     <aot.skip>false</aot.skip>
+    <!-- The java that build steps run: the toolchain's. -->
+    <java.executable>java</java.executable>
+    <!-- Phases of the steps that only tests and checks need. The quick profile sets them to none. -->
+    <phase.formatter>validate</phase.formatter>
+    <phase.test-tools>generate-test-resources</phase.test-tools>
+    <phase.test-jar>package</phase.test-jar>
     <!-- With -am and -Dtest=X, modules on the way have no X. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -147,6 +153,49 @@
         <module>benchmarks</module>
       </modules>
     </profile>
+    <profile>
+      <!-- deploy/build: only the unpacked distribution. No tests, static analysis, format check, SBOM, archive or AOT training.
+           Maven itself must run on JDK 25, so that one warm compiler serves all modules. -->
+      <id>quick</id>
+      <properties>
+        <java.executable>${java.home}/bin/java</java.executable>
+        <phase.formatter>none</phase.formatter>
+        <phase.test-tools>none</phase.test-tools>
+        <phase.test-jar>none</phase.test-jar>
+      </properties>
+      <build>
+        <!-- A later mvn verify would skip static analysis if it found these classes up to date. -->
+        <directory>${project.basedir}/target/quick</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <fork>false</fork>
+                <proc>none</proc>
+                <compilerArgs combine.self="override"/>
+                <annotationProcessorPaths combine.self="override"/>
+              </configuration>
+              <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
+            </plugin>
+            <plugin>
+              <artifactId>maven-resources-plugin</artifactId>
+              <executions><execution><id>default-testResources</id><phase>none</phase></execution></executions>
+            </plugin>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions><execution><id>default-test</id><phase>none</phase></execution></executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions><execution><id>default</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 
   <build>
@@ -240,7 +289,7 @@
         <executions>
           <execution>
             <id>fetch-formatter</id>
-            <phase>validate</phase>
+            <phase>${phase.formatter}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/palantir-java-format</outputDirectory>

@@ -5,6 +5,22 @@
   <artifactId>odradek-deploy</artifactId>
   <name>Odradek :: deploy</name>
   <packaging>pom</packaging>
+  <properties>
+    <phase.sbom>prepare-package</phase.sbom>
+    <phase.archive>package</phase.archive>
+  </properties>
+  <profiles>
+    <profile>
+      <!-- See the root pom.xml. -->
+      <id>quick</id>
+      <properties>
+        <phase.sbom>none</phase.sbom>
+        <phase.archive>none</phase.archive>
+        <aot.skip>true</aot.skip>
+      </properties>
+      <build><directory>${project.basedir}/target</directory></build>
+    </profile>
+  </profiles>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId></dependency>
@@ -28,7 +44,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>prepare-package</phase>
+            <phase>${phase.sbom}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <projectType>application</projectType>
@@ -64,7 +80,7 @@
           </execution>
           <execution>
             <id>archive</id>
-            <phase>package</phase>
+            <phase>${phase.archive}</phase>
             <goals><goal>single</goal></goals>
             <configuration>
               <finalName>odradek-${project.version}</finalName>

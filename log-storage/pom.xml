@@ -21,7 +21,7 @@
         <executions>
           <execution>
             <id>fetch-kafka-tools</id>
-            <phase>generate-test-resources</phase>
+            <phase>${phase.test-tools}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/kafka-tools</outputDirectory>
@@ -57,7 +57,7 @@
       <plugin>
         <!-- SimDisk and the conformance suites are test fixtures of other modules too. -->
         <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+        <executions><execution><phase>${phase.test-jar}</phase><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

@@ -14,7 +14,7 @@
       <plugin>
         <!-- raft.sim, the simulator, is a test fixture of the controller and of whole clusters too. -->
         <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+        <executions><execution><phase>${phase.test-jar}</phase><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

@@ -65,7 +65,7 @@
             <phase>generate-sources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-cp</argument>

@@ -13,7 +13,12 @@
     <kafka.apps.version>4.3.1</kafka.apps.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <phase.sbom>prepare-package</phase.sbom>
   </properties>
+  <profiles>
+    <!-- See the root pom.xml. -->
+    <profile><id>quick</id><properties><phase.sbom>none</phase.sbom></properties></profile>
+  </profiles>
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.apps.version}</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>${kafka.apps.version}</version></dependency>
@@ -37,7 +42,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>prepare-package</phase>
+            <phase>${phase.sbom}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <projectType>application</projectType>

@@ -3,7 +3,15 @@
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory>/</outputDirectory>
-      <includes><include>LICENSE</include></includes>
+      <!-- The manual, with the pages outside docs that it links to. -->
+      <includes>
+        <include>LICENSE</include>
+        <include>*.md</include>
+        <include>docs/**</include>
+        <include>*/README.md</include>
+        <include>benchmarks/results/*.md</include>
+        <include>integration-tests/*/README.md</include>
+      </includes>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

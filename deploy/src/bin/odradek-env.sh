@@ -20,7 +20,7 @@ property() {
 
 new_enough() {
   local line major=
-  [ -x "$1/bin/java" ] || return 1
+  [ -x "$1/bin/java" ] && [ -x "$1/bin/${needed_tool:-java}" ] || return 1
   if [ -r "$1/release" ]; then
     while read -r line; do
       if [[ $line =~ ^JAVA_VERSION=\"([0-9]+) ]]; then major=${BASH_REMATCH[1]}; fi
@@ -33,8 +33,9 @@ new_enough() {
 }
 
 # Prints the java command to use: JAVA_HOME, else the one on the PATH, else any on this machine, if it is new enough.
+# With $1=javac it must be part of a JDK.
 find_java() {
-  local home on_path candidate
+  local home on_path candidate needed_tool=${1:-java}
   if [ -n "${JAVA_HOME:-}" ] && new_enough "$JAVA_HOME"; then
     echo "$JAVA_HOME/bin/java"; return
   fi

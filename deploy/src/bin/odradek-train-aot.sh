@@ -2,19 +2,21 @@
 # Makes libs/server.aot and libs/tools.aot: what the JVM learned in a short life of a throw-away node and of a command. Later starts
 # begin with that knowledge, in half the time, and their first records cost less. To be run again after a change of jars, Java or JVM
 # options. Needs about half a minute.
-# With --if-possible it is no error when it fails, and is given up after four minutes: what has no cache starts slower, and works as well.
+# With --if-possible it is no error when it fails, and is given up after ten minutes: what has no cache starts slower, and works as well.
 set -euo pipefail
 bin=${BASH_SOURCE[0]%/*}; [ -r "$bin/odradek-env.sh" ] || bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")"); . "$bin/odradek-env.sh"
 
 if [ "${1:-}" = --if-possible ]; then
   status=0
-  { why=$(timeout 240 "$0" 2>&1 >&3) || status=$?; } 3>&1
-  if [ $status = 124 ]; then why='it took more than four minutes'; fi
+  { why=$(timeout 600 "$0" 2>&1 >&3) || status=$?; } 3>&1
+  if [ $status = 124 ]; then why='it took more than ten minutes'; fi
   [ $status = 0 ] || echo "No ahead-of-time caches could be made, and nodes and commands will start slower. The reason: ${why:-the training ended with status $status}" >&2
   exit 0
 fi
 [ -w "$ODRADEK_HOME/libs" ] || die "$ODRADEK_HOME/libs cannot be written."
-work=$(mktemp -d)
+# The training creates 4,500 replicas and throws them away: in memory where there is space, so that a slow disk does not matter.
+memory_mb=$(df --output=avail -m /dev/shm 2> /dev/null | tail -n 1) || memory_mb=0
+if [ -z "${TMPDIR:-}" ] && [ -w /dev/shm ] && [ "$memory_mb" -gt 2000 ]; then work=$(mktemp -d -p /dev/shm); else work=$(mktemp -d); fi
 nodes=()
 # Returns once they are gone: until then they write to the folder that is to be deleted.
 end() { kill -s KILL "$@" || true; wait "$@" || true; } 2> /dev/null
@@ -67,31 +69,38 @@ start 3 200 ''
 start 2 20000 ''
 start 1 2000 "-XX:AOTCacheOutput=$ODRADEK_HOME/libs/server.aot"
 server=127.0.0.1:${ports[0]}
-"$bin/odradek-demo.sh" await --bootstrap-server "$server" --brokers 3 || said 'did not find the others'
-"$bin/kafka-topics.sh" --bootstrap-server "$server" --create --topic train --partitions 6 --replication-factor 3 > /dev/null
-produce() { "$bin/kafka-console-producer.sh" --bootstrap-server "$server" --topic train --request-required-acks all "$@"; }
+# The commands' default timeouts, 1.5 s for the console producer, are too short for a slow disk.
+timeout_ms=300000
+printf '%s\n' request.timeout.ms=$timeout_ms default.api.timeout.ms=$timeout_ms > "$work/admin.properties"
+admin=(--bootstrap-server "$server" --command-config "$work/admin.properties")
+"$bin/odradek-demo.sh" await --bootstrap-server "$server" --brokers 3 --timeout-seconds $((timeout_ms / 1000)) || said 'did not find the others'
+"$bin/kafka-topics.sh" "${admin[@]}" --create --topic train --partitions 6 --replication-factor 3 > /dev/null
+produce() {
+  "$bin/kafka-console-producer.sh" --bootstrap-server "$server" --topic train --request-required-acks all --request-timeout-ms 60000 \
+    --message-send-max-retries 10000 --max-block-ms $timeout_ms --command-property delivery.timeout.ms=$timeout_ms "$@"
+}
 # Many batches, not many records: 16 of these lines fill one.
 awk 'BEGIN { line = sprintf("%0999d", 0); for (i = 0; i < 40000; i++) print line }' | produce
-"$bin/kafka-console-consumer.sh" --bootstrap-server "$server" --topic train --from-beginning --max-messages 40000 --timeout-ms 30000 > /dev/null 2>&1 \
+"$bin/kafka-console-consumer.sh" --bootstrap-server "$server" --topic train --from-beginning --max-messages 40000 --timeout-ms $timeout_ms > /dev/null 2>&1 \
   || said 'served no consumer'
-"$bin/kafka-configs.sh" --bootstrap-server "$server" --alter --group queue --add-config share.auto.offset.reset=earliest > /dev/null
+"$bin/kafka-configs.sh" "${admin[@]}" --alter --group queue --add-config share.auto.offset.reset=earliest > /dev/null
 share() {
-  "$bin/kafka-console-share-consumer.sh" --bootstrap-server "$server" --topic train --group queue --max-messages "$1" --timeout-ms 30000 > /dev/null 2>&1 \
+  "$bin/kafka-console-share-consumer.sh" --bootstrap-server "$server" --topic train --group queue --max-messages "$1" --timeout-ms $timeout_ms > /dev/null 2>&1 \
     || said 'served no share group'
 }
 # Every other one of these is never due. So the group's state is in many pieces, which are loaded again after the failover.
 awk 'BEGIN { for (i = 0; i < 20000; i++) printf "delivery.time:%s%06d\tlater\n", i % 2 ? "9000000" : "1000000", i }' | produce --reader-property parse.headers=true
 share 50000
 # What a failover does for each partition is compiled early only if it was done often.
-"$bin/kafka-topics.sh" --bootstrap-server "$server" --create --topic many --partitions 1500 --replication-factor 3 > /dev/null
+"$bin/kafka-topics.sh" "${admin[@]}" --create --topic many --partitions 1500 --replication-factor 3 > /dev/null
 end "${nodes[3]}"
 seq 1 1000 | produce
 share 1000
-"$bin/kafka-topics.sh" --bootstrap-server "$server" --create --topic trained --partitions 6 --replication-factor 2 > /dev/null
+"$bin/kafka-topics.sh" "${admin[@]}" --create --topic trained --partitions 6 --replication-factor 2 > /dev/null
 
 echo 'Training the commands'
 KAFKA_OPTS="-XX:AOTCacheOutput=$ODRADEK_HOME/libs/tools.aot ${KAFKA_OPTS:-}" \
-  "$bin/kafka-topics.sh" --bootstrap-server "$server" --describe > "$work/tools.log" 2>&1
+  "$bin/kafka-topics.sh" "${admin[@]}" --describe > "$work/tools.log" 2>&1
 
 kill -s TERM "${nodes[1]}"
 wait "${nodes[1]}" || true
