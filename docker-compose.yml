@@ -2,10 +2,6 @@
 #
 #   docker compose up
 #
-# or, with docker-compose 1, whose own builder asks for a distribution in deploy/target even where it is not used:
-#
-#   COMPOSE_DOCKER_CLI_BUILD=1 DOCKER_BUILDKIT=1 docker-compose up
-#
 # From this computer they are localhost:9092, :9094 and :9096; from other containers broker-1:19092 and so on.
 #
 # The same, encrypted, with users and ACLs (docs/security.md):
@@ -14,24 +10,35 @@
 #   docker compose --profile secure exec secure-1 kafka-topics.sh --bootstrap-server secure-1:19092 --command-config /etc/kafka/secrets/client.properties --list
 #
 # ODRADEK_TARGET=prebuilt uses the distribution in deploy/target instead of building one in a container.
+# ODRADEK_TRAIN_AOT=true trains the AOT caches during the build: half a minute more, and nodes start in half the time.
+
+# Each image is built by exactly one service: with the containerd image store, two builds of one name fail with "already exists".
+x-build: &build
+  context: .
+  dockerfile: deploy/Dockerfile
+  target: ${ODRADEK_TARGET:-final}
+  args:
+    TARGET: ${ODRADEK_TARGET:-final}
+    BUILD_IMAGE: ${BUILD_IMAGE:-maven:3.9-eclipse-temurin-25}
+    RUNTIME_IMAGE: ${RUNTIME_IMAGE:-eclipse-temurin:25-jre}
+    TRAIN_AOT: ${ODRADEK_TRAIN_AOT:-false}
 
 x-odradek: &odradek
   image: odradek
-  build:
-    context: .
-    dockerfile: deploy/Dockerfile
-    target: ${ODRADEK_TARGET:-final}
-    args:
-      BUILD_IMAGE: ${BUILD_IMAGE:-maven:3.9-eclipse-temurin-25}
-      RUNTIME_IMAGE: ${RUNTIME_IMAGE:-eclipse-temurin:25-jre}
+  pull_policy: never
   restart: unless-stopped
   stop_grace_period: 30s
   healthcheck:
-    test: ["CMD", "bash", "-c", "exec 3<> /dev/tcp/localhost/9092"]
-    interval: 5s
+    # Ready: the broker is unfenced and in contact with the active controller. The image may have no curl.
+    test:
+      - CMD
+      - bash
+      - -c
+      - exec 3<> /dev/tcp/127.0.0.1/9404 && printf 'GET /health/ready HTTP/1.0\r\n\r\n' >&3 && head -n 1 <&3 | grep ' 200 '
+    interval: 2s
     timeout: 3s
-    retries: 12
-    start_period: 30s
+    retries: 5
+    start_period: 90s
 
 x-environment: &environment
   CLUSTER_ID: ${CLUSTER_ID:-5L6g3nShT-eMCtK--X86sw}
@@ -43,9 +50,11 @@ x-environment: &environment
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
   KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
   KAFKA_MIN_INSYNC_REPLICAS: "2"
+  KAFKA_METRICS_LISTENER: 127.0.0.1:9404
 
 x-secure-node: &secure-node
   <<: *odradek
+  image: odradek:secure
   profiles: ["secure"]
   command: ["/opt/odradek/docker/secured.sh", "/etc/kafka/secrets"]
   depends_on:
@@ -61,6 +70,7 @@ x-secure-environment: &secure-environment
 services:
   broker-1:
     <<: *odradek
+    build: *build
     hostname: broker-1
     ports: ["9092:9092"]
     volumes: ["broker-1:/var/lib/kafka/data"]
@@ -89,6 +99,8 @@ services:
 
   secure-keys:
     <<: *odradek
+    image: odradek:secure
+    build: *build
     profiles: ["secure"]
     restart: "no"
     healthcheck: {disable: true}

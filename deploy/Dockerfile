@@ -6,9 +6,12 @@
 #
 #   docker build -f deploy/Dockerfile --target prebuilt -t odradek .
 #
-# BUILD_IMAGE has Maven and a JDK 25, RUNTIME_IMAGE bash and a Java 25.
+# BUILD_IMAGE has Maven and a JDK 25, RUNTIME_IMAGE bash and a Java 25. TRAIN_AOT=false skips the AOT training: the build is half a
+# minute shorter, and nodes take twice as long to start.
 ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-25
 ARG RUNTIME_IMAGE=eclipse-temurin:25-jre
+# The classic builder also runs the stages that the target does not need. TARGET=final empties the stage "prebuilt" for it.
+ARG TARGET=prebuilt
 
 FROM ${RUNTIME_IMAGE} AS runtime
 ENV LC_ALL=C.UTF-8 PATH=/opt/kafka/bin:$PATH
@@ -24,10 +27,13 @@ STOPSIGNAL SIGTERM
 CMD ["/opt/odradek/docker/entrypoint.sh"]
 
 # A distribution from this computer.
-FROM runtime AS prebuilt
-COPY deploy/docker /opt/odradek/docker
-COPY deploy/target/odradek /opt/odradek
-RUN /opt/odradek/docker/install.sh
+FROM runtime AS steps-for-prebuilt
+ONBUILD ARG TRAIN_AOT=true
+ONBUILD COPY deploy/docker /opt/odradek/docker
+ONBUILD COPY deploy/target/odradek /opt/odradek
+ONBUILD RUN /opt/odradek/docker/install.sh
+FROM runtime AS steps-for-final
+FROM steps-for-${TARGET} AS prebuilt
 WORKDIR /opt/kafka
 USER 1000:0
 
@@ -35,9 +41,10 @@ USER 1000:0
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -DskipTests -Dformat.skip=true -Daot.skip=true -pl deploy -am package
+RUN deploy/build -ntp
 
 FROM runtime AS final
+ARG TRAIN_AOT=true
 COPY deploy/docker /opt/odradek/docker
 COPY --from=build /src/deploy/target/odradek /opt/odradek
 RUN /opt/odradek/docker/install.sh

@@ -25,4 +25,5 @@ chmod g+rwx /opt/kafka
 chgrp -R 0 "$home/logs" /opt/kafka/config /opt/bitnami/kafka/config /etc/kafka /etc/confluent
 chmod -R g+rwX "$home/logs" /opt/kafka/config /opt/bitnami/kafka/config /etc/kafka /etc/confluent
 
+[ "${TRAIN_AOT:-true}" != false ] || exit 0
 exec "$home/bin/odradek-train-aot.sh" --if-possible

@@ -1,0 +1,85 @@
+package io.odradek.it;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The repository's docker-compose.yml, with an image name and published ports of the test's own. */
+@SideBySide
+final class ComposeIT {
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Duration SOON = Duration.ofSeconds(90);
+
+    private final String project = "odradek-compose-" + ProcessHandle.current().pid();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void theFirstUpGivesThreeHealthyBrokersAndABrokerWithoutAQuorumIsUnhealthy() throws IOException {
+        TestImage.require();
+        Files.writeString(
+                directory.resolve("docker-compose.yml"),
+                Files.readString(ROOT.resolve("docker-compose.yml"))
+                        .replace("context: .", "context: " + ROOT)
+                        .replace("image: odradek", "image: " + project)
+                        .replaceAll("\"909\\d:9092\"", "\"127.0.0.1::9092\""));
+        try {
+            compose("up", "-d");
+            for (String broker : List.of("broker-1", "broker-2", "broker-3")) {
+                awaitHealth(broker, "healthy");
+            }
+            compose(
+                    "exec",
+                    "-T",
+                    "broker-1",
+                    "kafka-topics.sh",
+                    "--bootstrap-server",
+                    "broker-1:19092",
+                    "--create",
+                    "--topic",
+                    "t",
+                    "--replication-factor",
+                    "3");
+
+            compose("kill", "broker-2", "broker-3");
+            awaitHealth("broker-1", "unhealthy");
+        } finally {
+            compose("down", "--volumes", "--timeout", "0", "--rmi", "all");
+        }
+    }
+
+    private void awaitHealth(String service, String status) {
+        String id = compose("ps", "-q", service).strip();
+        var inspect = Command.of("docker", "inspect", "--format", "{{.State.Health.Status}}", id);
+        Await.until(
+                service + " is " + status,
+                SOON,
+                () -> inspect.run().ok().strip().equals(status));
+    }
+
+    private String compose(String... args) {
+        boolean plugin = Command.of("docker", "compose", "version").run().status() == 0;
+        var line = new ArrayList<String>(plugin ? List.of("compose") : List.of());
+        line.addAll(List.of(
+                "-p", project, "-f", directory.resolve("docker-compose.yml").toString()));
+        line.addAll(List.of(args));
+        return Command.of(plugin ? "docker" : "docker-compose", line.toArray(String[]::new))
+                .environment(Map.of(
+                        "ODRADEK_TARGET",
+                        "prebuilt",
+                        "RUNTIME_IMAGE",
+                        System.getenv().getOrDefault("ODRADEK_BASE_IMAGE", "")))
+                .within(Duration.ofMinutes(5))
+                .run()
+                .ok();
+    }
+}
