@@ -7,7 +7,18 @@
   <properties>
     <!-- The distribution under test. benchmarks/apache-kafka has the same shape, so the tests can be tried on Apache. -->
     <it.dist>${project.basedir}/../deploy/target/odradek</it.dist>
+    <!-- Which cluster tests run, as a JUnit tag expression. See "Tests" in CONTRIBUTING.md. -->
+    <it.tags>smoke</it.tags>
+    <it.forks>3</it.forks>
   </properties>
+  <profiles>
+    <profile>
+      <!-- A test that is named runs whatever its tier. -->
+      <id>named-tests</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><it.tags>smoke | !smoke</it.tags></properties>
+    </profile>
+  </profiles>
   <dependencies>
     <!-- The harness (src/main) speaks to clusters with Apache's own clients. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
@@ -77,16 +88,16 @@
         <executions>
           <execution>
             <id>default</id>
-            <configuration><excludedGroups>side-by-side</excludedGroups></configuration>
+            <configuration><groups>(${it.tags}) &amp; !side-by-side</groups></configuration>
           </execution>
           <execution>
             <!-- A test of whole clusters waits for half of its time. -->
             <id>side-by-side</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <groups>side-by-side</groups>
-              <forkCount>2</forkCount>
-              <systemPropertyVariables><it.fork>${surefire.forkNumber}</it.fork></systemPropertyVariables>
+              <groups>(${it.tags}) &amp; side-by-side</groups>
+              <forkCount>${it.forks}</forkCount>
+              <systemPropertyVariables><it.fork>${surefire.forkNumber}</it.fork><it.forks>${it.forks}</it.forks></systemPropertyVariables>
             </configuration>
           </execution>
         </executions>

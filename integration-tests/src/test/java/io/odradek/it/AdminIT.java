@@ -52,6 +52,7 @@ import org.junit.jupiter.api.function.Executable;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
+@Smoke
 final class AdminIT {
     private static final Duration SOON = Duration.ofSeconds(15);
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The scripts believe a cache only together with the jars it was made from: the JVM would not ask.
  */
+@SideBySide
 final class AotCacheIT {
     private static final String OPTIONS = "find_aot server; echo \"${aot_options[@]}\"";
 

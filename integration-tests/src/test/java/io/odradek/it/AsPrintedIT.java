@@ -27,6 +27,7 @@ import org.testcontainers.utility.DockerImageName;
  * What tutorials print, line by line, in a distribution as it is unpacked: only ports and the
  * data's directory are other ones. The folder's name has a blank.
  */
+@SideBySide
 final class AsPrintedIT {
     private final int port = Ports.free();
     private final int controllerPort = Ports.free();

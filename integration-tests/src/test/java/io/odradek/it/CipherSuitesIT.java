@@ -47,9 +47,9 @@ final class CipherSuitesIT {
     /** It is none of Netty's defaults. */
     private static final String RARE = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
 
-    private final int strict = Ports.free() / 10;
-    private final int older = Ports.free() / 10;
-    private final int console = Ports.free() / 10;
+    private final int strict = Ports.freeTen();
+    private final int older = Ports.freeTen();
+    private final int console = Ports.freeTen();
     private final Certificates certificates;
     private final SSLContext client;
     private final ProcessCluster cluster;

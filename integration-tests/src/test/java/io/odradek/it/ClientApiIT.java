@@ -50,6 +50,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What Apache's producer and consumer ask of a cluster. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@Smoke
+@SideBySide
 final class ClientApiIT {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -61,7 +61,7 @@ final class ConfiguredIT {
             "retention.ms", "-1",
             "retention.bytes", "-1");
 
-    private final long seed = Long.getLong("configured.seed", System.nanoTime());
+    private final long seed = Long.getLong("configured.seed", Long.getLong("odradek.firstSeed", 1));
     private final SplittableRandom random = new SplittableRandom(seed);
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("configured", 3));
     private final Admin admin = cluster.admin();

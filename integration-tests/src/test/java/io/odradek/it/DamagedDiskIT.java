@@ -45,7 +45,7 @@ final class DamagedDiskIT {
     private static final int RECORDS = 3_000;
     private static final TopicPartition AT = new TopicPartition("spool", 0);
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("odradek.firstSeed", 1);
     private final Random random = new Random(seed);
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("damage", 3)
             .with("log.scrub.interval.ms", "2000")

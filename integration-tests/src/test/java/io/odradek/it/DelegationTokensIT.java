@@ -43,7 +43,7 @@ final class DelegationTokensIT {
     private static final KafkaPrincipal OTTO = new KafkaPrincipal("User", "otto");
 
     /** The listener's ports, but for their last digit, which is the node's id. */
-    private final int ports = Ports.free() / 10;
+    private final int ports = Ports.freeTen();
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("tokens", 3)
             .with(

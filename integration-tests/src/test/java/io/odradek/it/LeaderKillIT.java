@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * 100 ms retry back-off): the gaps contain whatever the client itself waits.
  */
 @ExtendWith(LogTails.class)
+@Smoke
 final class LeaderKillIT {
     private static final String TOPIC = "spool";
     private static final int PARTITIONS = 9;

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What probes, exporters and Prometheus see of running nodes. */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class MonitoringIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

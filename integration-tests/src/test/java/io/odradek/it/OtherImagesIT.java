@@ -26,6 +26,7 @@ import org.testcontainers.containers.Network;
  * src/test/environments}): three containers with them are one cluster, each of whose brokers takes
  * a record and gives it to a group.
  */
+@SideBySide
 final class OtherImagesIT {
     private static final int NODES = 3;
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -43,7 +43,7 @@ final class PagesTest {
     /** What stands for a value in a message, and in the page. */
     private static final String VALUE = ".{1,60}?";
 
-    private static List<Path> files(String suffix) throws IOException {
+    static List<Path> files(String suffix) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
             @Override

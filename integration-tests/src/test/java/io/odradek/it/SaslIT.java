@@ -52,11 +52,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class SaslIT {
     private static final String PASSWORD = "Odradek's thread; 1=2";
 
     /** The listener's ports, but for their last digit, which is the node's id. */
-    private final int ports = Ports.free() / 10;
+    private final int ports = Ports.freeTen();
 
     private final SignedTokens issuer = new SignedTokens();
 

@@ -60,7 +60,7 @@ final class SecuringIT {
     private static final int PARTITIONS = 3;
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    private final int sealed = Ports.free() / 10;
+    private final int sealed = Ports.freeTen();
     private final Certificates certificates;
     private final Map<Integer, Path> keys = new HashMap<>();
 

@@ -61,9 +61,9 @@ final class TlsIT {
     private static final String TOPIC = "sealed";
     private static final int LARGE = 600_000;
 
-    private final int known = Ports.free() / 10;
-    private final int sealed = Ports.free() / 10;
-    private final int console = Ports.free() / 10;
+    private final int known = Ports.freeTen();
+    private final int sealed = Ports.freeTen();
+    private final int console = Ports.freeTen();
     private final Certificates certificates;
     private final Path nodes;
     private final ProcessCluster cluster;

@@ -69,7 +69,7 @@ final class ToolComparisonIT {
             tool("latency", "org.apache.kafka.tools.EndToEndLatency", "perf.EndToEndLatencyCommand"));
 
     /** Those of the listener that asks who speaks, but for their last digit, which is the node's id. */
-    private final int ports = Ports.free() / 10;
+    private final int ports = Ports.freeTen();
 
     @TempDir
     Path folder;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
+@Smoke
 final class ToolsIT {
     private static final Pattern UUID = Pattern.compile("[A-Za-z0-9_-]{22}");
 

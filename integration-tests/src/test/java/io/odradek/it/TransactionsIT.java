@@ -40,6 +40,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
+@Smoke
 final class TransactionsIT {
     private static final int RECORDS = 12_000;
     private static final int KEYS = 50;

@@ -9,9 +9,9 @@ public final class Seeds {
 
     private Seeds() {}
 
-    /** {@code -Dodradek.seed=...}, or a new one. */
+    /** {@code -Dodradek.seed=...}, or the first seed of the run. */
     public static long choose(Class<?> test) {
-        long seed = Long.getLong(PROPERTY, System.nanoTime());
+        long seed = Long.getLong(PROPERTY, Long.getLong("odradek.firstSeed", 1));
         System.out.println(test.getSimpleName()
                 + ": seed "
                 + seed

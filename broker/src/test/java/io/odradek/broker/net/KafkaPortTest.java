@@ -21,11 +21,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -114,8 +114,9 @@ final class KafkaPortTest {
 
     @Test
     void pipelinedRequestsAreAnsweredInOrderWhateverTheOrderOfTheirEnds() throws Exception {
+        var random = new Random(Long.getLong("odradek.firstSeed", 1));
         int port = open(ROOMY, new Heartbeats((context, q, r) -> {
-            long delay = ThreadLocalRandom.current().nextLong(3_000_000);
+            long delay = random.nextLong(3_000_000);
             Shard other = shards.shard(q.generationId() % 2);
             other.execute(() -> other.schedule(() -> r.reply(answer(q)), delay));
         }));

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -72,9 +72,10 @@ final class MemoryBudgetTest {
         MemoryBudget budget = new MemoryBudget(limit);
         CountDownLatch all = new CountDownLatch(threads * rounds);
         for (int t = 0; t < threads; t++) {
+            var random = new Random(Long.getLong("odradek.firstSeed", 1) + t);
             Thread.ofPlatform().daemon(true).start(() -> {
                 for (int i = 0; i < rounds; i++) {
-                    int bytes = ThreadLocalRandom.current().nextInt(1, 900);
+                    int bytes = random.nextInt(1, 900);
                     CountDownLatch mine = new CountDownLatch(1);
                     if (!budget.reserve(bytes, mine::countDown)) {
                         try {

@@ -15,7 +15,7 @@ class ReplicationSimulationTest {
     @EnumSource
     void nothingAcknowledgedIsLostWhateverCrashes(Durability durability) {
         Long only = Long.getLong("replica.seed");
-        long first = only != null ? only : System.nanoTime();
+        long first = only != null ? only : Long.getLong("odradek.firstSeed", 1);
         int acked = 0;
         int cuts = 0;
         for (long seed = first; seed < first + (only != null ? 1 : SEEDS); seed++) {

@@ -43,7 +43,7 @@ final class StoredConfigsTest {
 
     @Test
     void noStoredValueStopsABroker() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of("log.roll.hours", "1"), 1);
         List<String> keys = new ArrayList<>(TopicKeys.all().keySet());

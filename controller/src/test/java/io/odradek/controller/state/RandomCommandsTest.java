@@ -38,7 +38,7 @@ final class RandomCommandsTest {
     @Test
     void whateverHappensTheStateIsSound() {
         Long given = Long.getLong("odradek.seed");
-        long seed = given != null ? given : System.nanoTime();
+        long seed = given != null ? given : Long.getLong("odradek.firstSeed", 1);
         int lives = given != null ? 1 : LIVES;
         int[] records = {0};
         for (int i = 0; i < lives; i++) {

@@ -18,7 +18,7 @@ final class ReplicaPlacementTest {
 
     @Test
     void everyPartitionSpreadsOverRacksAndEveryBrokerGetsItsShare() throws Refusal {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 100; round++) {
             int racks = random.nextInt(1, 5);

@@ -12,6 +12,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.sun.net.httpserver.HttpServer;
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.tools.web.WebConsole;
 import java.net.InetAddress;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The console of a node with a small heap. */
 @ExtendWith(LogTails.class)
 @SuppressWarnings("NullAway.Init") // JUnit starts the cluster.
+@SideBySide
 final class ConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)> &#?/%";
     private static final long NOON_MS = 1_700_049_600_000L;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The console of a node that is only a controller, while its one broker comes, moves and drops its passwords. */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class ControllerConsoleIT {
     @Test
     void itFollowsTheBrokers() throws Exception {

@@ -134,7 +134,7 @@ final class ForgetfulDiskTest {
 
     @Test
     void anyMixtureOfWritesAndCutsEndsAsItWasSynced() throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         var random = new Random(seed);
         for (int round = 0; round < 30; round++) {
             DiskFile file = disk.open(root.resolve("f"), Disk.Mode.CREATE);

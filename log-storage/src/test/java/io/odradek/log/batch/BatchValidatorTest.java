@@ -123,7 +123,7 @@ final class BatchValidatorTest {
     @Test
     void damagedBytesAreRefusedAndNeverThrow() {
         Long one = Long.getLong("odradek.seed");
-        long seed = one == null ? System.nanoTime() : one;
+        long seed = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         System.out.println("damaged batches from -Dodradek.seed=" + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 20_000; i++) {

@@ -19,7 +19,7 @@ final class DownConversionTest {
 
     private static final int UNPACKED = DownConversion.UNPACKED_BYTES_MAX;
 
-    private final long seed = Long.getLong("odradek.seed", System.nanoTime());
+    private final long seed = Long.getLong("odradek.seed", Long.getLong("odradek.firstSeed", 1));
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private static ByteBuffer batch(Compression codec, List<Plain> records) {

@@ -22,7 +22,7 @@ final class MalformedMessageSetTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private final long seed = Long.getLong("odradek.seed", System.nanoTime());
+    private final long seed = Long.getLong("odradek.seed", Long.getLong("odradek.firstSeed", 1));
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private UpConversion.Outcome convert(ByteBuffer set) {

@@ -28,7 +28,7 @@ final class UpConversionTest {
 
     private static final BatchRules RULES = rules(10 << 20, TimestampType.CREATE_TIME, false);
 
-    private final long seed = Long.getLong("odradek.seed", System.nanoTime());
+    private final long seed = Long.getLong("odradek.seed", Long.getLong("odradek.firstSeed", 1));
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private static BatchRules rules(int max, TimestampType type, boolean keyRequired) {

@@ -18,7 +18,7 @@ final class OffsetMapTest {
 
     @Test
     void itRemembersTheLatestOffsetOfEveryKey() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         System.out.println("OffsetMapTest seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         OffsetMap map = new OffsetMap(1 << 20, 0.9, 5000);

@@ -25,7 +25,7 @@ class KafkaUuidTest {
 
     @Test
     void randomIdsNeverBeginWithADashAndReadBack() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         System.out.println("KafkaUuidTest seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 10_000; i++) {

@@ -28,7 +28,7 @@ final class ReplicaSwapTest {
     private static final UUID ID = new UUID(3, 4);
     private static final byte[] ALL = {1, 2, 3};
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("odradek.firstSeed", 1);
 
     private SimDisk prepared(int run) throws IOException {
         SimDisk disk = new SimDisk(new SplittableRandom(seed + run));

@@ -103,7 +103,7 @@ final class CleaningCrashTest {
     @Test
     void everyLastValueSurvivesRandomWorkAndRandomCrashes() throws IOException {
         Long one = Long.getLong("odradek.seed");
-        long first = one == null ? System.nanoTime() : one;
+        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("odradek.runs", 200) : 1;
         System.out.println("random crashes of compaction from -Dodradek.seed=" + first);
         for (long seed = first; seed < first + runs; seed++) {

@@ -490,7 +490,7 @@ final class CleaningTest {
     @Test
     void randomLogsMeanTheSameAfterEveryCompaction() throws IOException {
         Long one = Long.getLong("odradek.seed");
-        long first = one == null ? System.nanoTime() : one;
+        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("odradek.runs", 60) : 1;
         System.out.println("random compactions from -Dodradek.seed=" + first);
         for (long seed = first; seed < first + runs; seed++) {

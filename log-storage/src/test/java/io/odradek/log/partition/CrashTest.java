@@ -179,7 +179,7 @@ final class CrashTest {
     @Test
     void everyFlushedRecordSurvivesRandomWorkAndRandomCrashes() throws IOException {
         Long one = Long.getLong("odradek.seed");
-        long first = one == null ? System.nanoTime() : one;
+        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("odradek.runs", 500) : 1;
         System.out.println("random crashes from -Dodradek.seed=" + first + ", " + runs + " runs");
         for (long seed = first; seed < first + runs; seed++) {

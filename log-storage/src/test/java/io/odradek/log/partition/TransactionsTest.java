@@ -224,7 +224,7 @@ final class TransactionsTest {
     @Test
     void readersOfCommittedRecordsSeeThoseAndNoOthers() throws IOException {
         Long one = Long.getLong("odradek.seed");
-        long first = one == null ? System.nanoTime() : one;
+        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("odradek.runs", 300) : 1;
         for (long seed = first; seed < first + runs; seed++) {
             try {

@@ -15,7 +15,7 @@ class DemoPartsTest {
 
     @Test
     void theRecordsTogetherAreTheFileWhateverItHolds() throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         System.out.println("DemoPartsTest seed " + seed);
         Random random = new Random(seed);
         for (int round = 0; round < 50; round++) {

@@ -17,7 +17,7 @@ final class MeasuresTest {
 
     @Test
     void percentilesAreThoseOfTheSortedLatencies() {
-        long seed = new SplittableRandom().nextLong();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         Latencies latencies = new Latencies();
         int[] all = random.ints(10_007, 0, 15_000).toArray();

@@ -162,7 +162,7 @@ final class TransactionSimulationTest {
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<Partition> partitions = new ArrayList<>();
     private LoneCoordinator coordinator = new LoneCoordinator();
-    private SplittableRandom random = new SplittableRandom();
+    private SplittableRandom random = new SplittableRandom(0);
 
     private boolean lost() {
         return random.nextInt(6) == 0;
@@ -248,7 +248,7 @@ final class TransactionSimulationTest {
     @Test
     void everyTransactionIsCommittedEverywhereOrNowhere() {
         Long one = Long.getLong("txn.seed");
-        long first = one == null ? System.nanoTime() : one;
+        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("txn.runs", 500) : 1;
         int told = 0;
         for (long seed = first; seed < first + runs; seed++) {

@@ -39,7 +39,7 @@ final class RateBudgetTest {
 
     @Test
     void overAnyTimeNoMoreThanTheLimitPassesAndNotMuchLess() {
-        long seed = new SplittableRandom().nextLong();
+        long seed = Long.getLong("odradek.firstSeed", 1);
         System.out.println("RateBudgetTest seed " + seed);
         var random = new SplittableRandom(seed);
         for (int round = 0; round < 200; round++) {

@@ -14,7 +14,7 @@ final class ConsumerSimulationTest {
             new ConsumerSimulation(replay).run(FAULTY_MS);
             return;
         }
-        long base = System.nanoTime();
+        long base = Long.getLong("odradek.firstSeed", 1);
         for (long seed = base; seed < base + RUNS; seed++) {
             new ConsumerSimulation(seed).run(FAULTY_MS);
         }

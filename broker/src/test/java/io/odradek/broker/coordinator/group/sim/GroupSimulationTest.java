@@ -15,7 +15,7 @@ class GroupSimulationTest {
     @EnumSource
     void everyPromiseIsKeptAndEveryGroupComesToRest(Kind kind) {
         Long only = Long.getLong("group.seed");
-        long first = only != null ? only : System.nanoTime();
+        long first = only != null ? only : Long.getLong("odradek.firstSeed", 1);
         int seeds = only != null ? 1 : SEEDS;
         int acknowledgements = 0;
         int takeovers = 0;

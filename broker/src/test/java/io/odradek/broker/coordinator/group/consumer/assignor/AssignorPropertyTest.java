@@ -27,7 +27,7 @@ final class AssignorPropertyTest {
     }
 
     private static void always(Property property) {
-        long base = System.nanoTime();
+        long base = Long.getLong("odradek.firstSeed", 1);
         for (long seed = base; seed < base + 300; seed++) {
             property.check(new Random(seed), "seed " + seed);
         }

@@ -1,0 +1,98 @@
+package io.odradek.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The README's first commands. */
+@Smoke
+@SideBySide
+final class LocalClusterIT {
+    @TempDir
+    private Path data;
+
+    @Test
+    void upServesTheConsoleAndTheDemoSurvivesAFailover() throws Exception {
+        int port = Ports.freeTen() * 10;
+        // A link, so that the script neither rebuilds nor trains the distribution that other tests use.
+        Path dist = Files.createDirectory(data.resolve("dist"));
+        Files.createSymbolicLink(
+                dist.resolve("bin"), Distribution.underTest().home().resolve("bin"));
+        try (var http = HttpClient.newHttpClient()) {
+            String console = "http://127.0.0.1:" + (port + 6);
+            String up = run(
+                            "up",
+                            "--dist",
+                            dist.toString(),
+                            "--base-port",
+                            "" + port,
+                            "--console-port",
+                            "" + (port + 6))
+                    .ok();
+            assertTrue(up.contains("Web console: " + console), up);
+            var page = http.send(
+                    HttpRequest.newBuilder(URI.create(console)).build(), HttpResponse.BodyHandlers.ofString());
+            assertEquals(200, page.statusCode());
+
+            String demo = run("demo", "--file", "../docs/configuration.md").ok();
+            assertTrue(demo.contains("kill -9 node") && demo.contains("Equal: "), demo);
+        } finally {
+            run("down").ok();
+        }
+    }
+
+    @Test
+    void aFailedBackgroundTrainingIsReportedByTheNextCommand() throws IOException {
+        Path dist = data.resolve("dist");
+        Files.createDirectories(dist.resolve("libs"));
+        Path bin = Files.createDirectory(dist.resolve("bin"));
+        for (String script : List.of("odradek-env.sh", "odradek-train-aot.sh")) {
+            Files.copy(Distribution.underTest().script(script), bin.resolve(script));
+        }
+        Command.of(
+                        "bash",
+                        "-euc",
+                        ". ../deploy/background-training.sh; start_training \"$@\"; wait",
+                        "bash",
+                        dist.toString(),
+                        data.toString())
+                .run()
+                .ok();
+
+        String reported = run("status").err();
+        assertTrue(reported.contains("AOT training failed") && reported.contains(".jar"), reported);
+    }
+
+    @Test
+    void aMissingMavenIsReportedWithHowToInstallIt() {
+        String path =
+                "for tool in bash dirname readlink sed head; do ln -s \"$(command -v $tool)\" \"$1\"; done; PATH=$1";
+        var result = Command.of("bash", "-c", path + " ../deploy/build", "bash", data.toString())
+                .run();
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.err().contains("apt-get install maven"), result::toString);
+    }
+
+    private Command.Result run(String... args) {
+        String[] line = Stream.concat(Stream.of(args), Stream.of("--data", data.toString()))
+                .toArray(String[]::new);
+        return Command.of("../deploy/local-cluster", line)
+                .within(Duration.ofMinutes(3))
+                .run();
+    }
+}
