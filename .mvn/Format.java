@@ -4,6 +4,7 @@ import com.palantir.javaformat.java.JavaFormatterOptions;
 import com.palantir.javaformat.java.RemoveUnusedImports;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -14,18 +15,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Format {
     private static final JavaFormatterOptions.Style STYLE = JavaFormatterOptions.Style.PALANTIR;
 
+    /** Never entered: other processes create and delete files there meanwhile. */
+    private static final List<String> GENERATED = List.of("target", "node_modules", "cluster-data", ".git");
+
+    private static void collect(Path path, List<Path> files) throws Exception {
+        if (path.toString().endsWith(".java") && path.toString().contains("/src/")) {
+            files.add(path);
+        } else if (Files.isDirectory(path) && !GENERATED.contains(path.getFileName().toString())) {
+            try (var children = Files.newDirectoryStream(path)) {
+                for (Path child : children) {
+                    collect(child, files);
+                }
+            }
+        }
+    }
+
     public static void main(String[] args) throws Exception {
         boolean apply = args[0].equals("apply");
         var formatter =
                 Formatter.createFormatter(JavaFormatterOptions.builder().style(STYLE).build());
-        List<Path> files;
-        try (var tree = Files.walk(Path.of(""))) {
-            files =
-                    tree.filter(f -> f.toString().endsWith(".java"))
-                            .filter(f -> f.toString().contains("/src/"))
-                            .filter(f -> !f.toString().contains("/target/"))
-                            .toList();
-        }
+        List<Path> files = new ArrayList<>();
+        collect(Path.of(""), files);
         var wrong = new AtomicInteger();
         files.parallelStream()
                 .forEach(

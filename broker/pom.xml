@@ -4,6 +4,8 @@
   <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>odradek-broker</artifactId>
   <name>Odradek :: broker</name>
+  <!-- Many of these tests wait for real threads and sockets. -->
+  <properties><forkCount>2</forkCount></properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId></dependency>

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -218,6 +219,8 @@ final class ClientApiIT {
             long waitedMs = (System.nanoTime() - written) / 1_000_000;
             assertEquals(1, read.count());
             assertTrue(waitedMs < 5_000, "the waiting fetch took " + waitedMs + " ms");
+            // A graceful close would wait for the next fetch.
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
         }
     }
 

@@ -51,7 +51,8 @@ final class GroupsIT {
     /** With the consumer's own heartbeats, back-offs and the fetches that move, too. */
     private static final long GAP_LIMIT_MS = 6_000;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("groups", 3));
+    private final ProcessCluster cluster =
+            ProcessCluster.start(ClusterSpec.combined("groups", 3).with("group.initial.rebalance.delay.ms", "0"));
 
     @AfterAll
     void stop() {
@@ -210,7 +211,7 @@ final class GroupsIT {
                         "__consumer_offsets",
                         "--from-beginning",
                         "--timeout-ms",
-                        "10000",
+                        "4000",
                         "--formatter",
                         "org.apache.kafka.tools.consumer." + formatter)
                 .run()

@@ -30,7 +30,7 @@ final class LocalClusterIT {
     void upServesTheConsoleAndTheDemoSurvivesAFailover() throws Exception {
         int port = Ports.freeTen() * 10;
         // A link, so that the script neither rebuilds nor trains the distribution that other tests use.
-        Path dist = Files.createDirectory(data.resolve("dist"));
+        Path dist = Files.createDirectory(data.resolve("distribution"));
         Files.createSymbolicLink(
                 dist.resolve("bin"), Distribution.underTest().home().resolve("bin"));
         try (var http = HttpClient.newHttpClient()) {
@@ -58,7 +58,7 @@ final class LocalClusterIT {
 
     @Test
     void aFailedBackgroundTrainingIsReportedByTheNextCommand() throws IOException {
-        Path dist = data.resolve("dist");
+        Path dist = data.resolve("distribution");
         Files.createDirectories(dist.resolve("libs"));
         Path bin = Files.createDirectory(dist.resolve("bin"));
         for (String script : List.of("odradek-env.sh", "odradek-train-aot.sh")) {

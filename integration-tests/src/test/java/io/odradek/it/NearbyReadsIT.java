@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -45,7 +46,13 @@ final class NearbyReadsIT {
                 "client.rack", rack,
                 "auto.offset.reset", "none",
                 "fetch.max.wait.ms", "20000"));
-        return new KafkaConsumer<>(settings, new IntegerDeserializer(), new ByteArrayDeserializer());
+        return new KafkaConsumer<>(settings, new IntegerDeserializer(), new ByteArrayDeserializer()) {
+            /** A graceful close would wait for the parked fetch. */
+            @Override
+            public void close() {
+                close(CloseOptions.timeout(Duration.ZERO));
+            }
+        };
     }
 
     private void produce(TopicPartition at, int from, int to) throws Exception {

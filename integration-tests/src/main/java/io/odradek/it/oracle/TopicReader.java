@@ -23,6 +23,8 @@ public final class TopicReader {
             Map<String, Object> settings, String topic, int partitions) {
         var all = new HashMap<>(settings);
         all.put("enable.auto.commit", "false");
+        // Closing waits for the fetch that is parked at the end of the log.
+        all.putIfAbsent("fetch.max.wait.ms", "20");
         // An offset the cluster calls out of range is a finding, not a reason to start elsewhere.
         all.put("auto.offset.reset", "none");
         var bytes = new ByteArrayDeserializer();

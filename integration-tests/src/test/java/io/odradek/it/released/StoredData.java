@@ -25,14 +25,22 @@ record StoredData(Path folder) {
     private static final String CONTENTS = "contents.txt";
 
     private static final Map<String, String> SETTINGS = Map.of(
-            "log.dirs", "{dir}/data,{dir}/more",
-            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-            "offsets.topic.num.partitions", "3",
+            "log.dirs",
+            "{dir}/data,{dir}/more",
+            "authorizer.class.name",
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "offsets.topic.num.partitions",
+            "3",
             // The offsets of idle groups are wanted after years, too.
-            "offsets.retention.minutes", Integer.toString(Integer.MAX_VALUE),
-            "log.cleaner.backoff.ms", "200",
+            "offsets.retention.minutes",
+            Integer.toString(Integer.MAX_VALUE),
+            "log.cleaner.backoff.ms",
+            "200",
+            "group.initial.rebalance.delay.ms",
+            "0",
             // Metadata is a snapshot and a log.
-            "metadata.log.max.record.bytes.between.snapshots", "4000");
+            "metadata.log.max.record.bytes.between.snapshots",
+            "4000");
 
     /** What every release left that is recorded here. */
     static List<StoredData> all() throws IOException {
