@@ -97,7 +97,8 @@
             <configuration>
               <groups>(${it.tags}) &amp; side-by-side</groups>
               <forkCount>${it.forks}</forkCount>
-              <systemPropertyVariables><it.fork>${surefire.forkNumber}</it.fork><it.forks>${it.forks}</it.forks></systemPropertyVariables>
+              <!-- Without the leading 0, Maven evaluates the placeholder itself, to nothing. -->
+              <systemPropertyVariables><it.fork>0${surefire.forkNumber}</it.fork><it.forks>${it.forks}</it.forks></systemPropertyVariables>
             </configuration>
           </execution>
         </executions>

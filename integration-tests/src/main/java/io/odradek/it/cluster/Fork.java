@@ -6,7 +6,7 @@ final class Fork {
     static final int COUNT = Integer.getInteger("it.forks", 1);
 
     /** From 0. */
-    static final int INDEX = Integer.getInteger("it.fork", 0) % COUNT;
+    static final int INDEX = Integer.parseInt(System.getProperty("it.fork", "0")) % COUNT;
 
     private Fork() {}
 }
