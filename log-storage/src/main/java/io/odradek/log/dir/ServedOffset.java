@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,13 +19,20 @@ import org.slf4j.LoggerFactory;
 public final class ServedOffset {
     private static final Logger LOG = LoggerFactory.getLogger(ServedOffset.class);
     private static final String NAME = ".served-offset";
+
+    /** So that one damaged file does not make the whole directory look like an older copy. */
+    private static final String COPY = ".served-offset.copy";
+
     private static final int BYTES_MAX = 100;
 
     private ServedOffset() {}
 
     /** 0 when the directory remembers nothing. */
     public static long read(Disk disk, Path logDirectory) throws IOException {
-        Path path = logDirectory.resolve(NAME);
+        return Math.max(readOne(disk, logDirectory.resolve(NAME)), readOne(disk, logDirectory.resolve(COPY)));
+    }
+
+    private static long readOne(Disk disk, Path path) throws IOException {
         Optional<ByteBuffer> bytes = WholeFile.read(disk, path, BYTES_MAX);
         if (bytes.isEmpty()) {
             return 0;
@@ -33,17 +41,15 @@ public final class ServedOffset {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            LOG.warn(
-                    "{} should hold a number and holds '{}': the directory counts as an older one, behind what it had acknowledged.",
-                    path,
-                    text);
+            LOG.warn("Ignoring {}: it should hold a number, and holds '{}'", path, text);
             return 0;
         }
     }
 
     /** Durable on return. */
     public static void write(Disk disk, Path logDirectory, long offset) throws IOException {
-        WholeFile.replace(
-                disk, logDirectory.resolve(NAME), StandardCharsets.UTF_8.encode(Long.toString(offset) + "\n"));
+        for (String name : List.of(NAME, COPY)) {
+            WholeFile.replace(disk, logDirectory.resolve(name), StandardCharsets.UTF_8.encode(offset + "\n"));
+        }
     }
 }

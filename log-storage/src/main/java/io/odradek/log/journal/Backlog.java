@@ -81,6 +81,12 @@ final class Backlog {
         }
     }
 
+    /** See {@link Journal#backlogEnd}. */
+    long end(long ticket, long baseOffset) throws IOException {
+        Places places = index().get(new Segment(ticket, baseOffset));
+        return places == null ? 0 : places.end;
+    }
+
     private static @Nullable Entry read(DiskFile file, int at, ByteBuffer buffer) throws IOException {
         fill(file, at, buffer.clear().limit(Entry.HEADER_BYTES));
         Entry entry = Entry.read(buffer, 0);

@@ -1,11 +1,13 @@
 package io.odradek.log.journal;
 
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.OpenFilesException;
 import io.odradek.log.io.Syncs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -71,6 +73,21 @@ public final class Journal {
         tickets.set(config.firstTicket());
         if (Ring.partBytes(config.bytesMax()) > 0) {
             upkeep = new JournalUpkeep(disk, directory, path, config.bytesMax(), io, this::broke);
+        }
+    }
+
+    /** The position up to which the previous process had flushed a segment, as far as its entries show. Blocks. */
+    public long backlogEnd(long ticket, long baseOffset) throws IOException {
+        Backlog left = backlog;
+        return left == null ? 0 : left.end(ticket, baseOffset);
+    }
+
+    /** Whether the file exists and is not empty. Blocks. */
+    public boolean hasFile() throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            return file.size() > 0;
+        } catch (NoSuchFileException none) {
+            return false;
         }
     }
 

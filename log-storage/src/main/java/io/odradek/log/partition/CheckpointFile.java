@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.zip.CRC32C;
 
 /**
  * A file of a log directory that keeps one offset per partition: version 0, a count, then {@code
@@ -22,6 +23,7 @@ public final class CheckpointFile {
     public static final String LOG_START_OFFSETS = "log-start-offset-checkpoint";
 
     private static final int MAX_BYTES = 256 << 20;
+    private static final String CHECKSUM = "#crc32c";
 
     /** A partition by name. */
     public record Partition(String topic, int partition) {}
@@ -44,21 +46,53 @@ public final class CheckpointFile {
             return offsets;
         }
         String text = StandardCharsets.UTF_8.decode(bytes).toString();
+        long checksum = 0;
         for (String[] fields : CheckpointLines.parse(path, text.lines().toList(), 3)) {
             int partition = CheckpointLines.number(path, fields[1]);
-            offsets.put(new Partition(fields[0], partition), CheckpointLines.offset(path, fields[2]));
+            long offset = CheckpointLines.offset(path, fields[2]);
+            if (fields[0].equals(CHECKSUM)) {
+                checksum = Math.max(checksum, offset);
+            } else {
+                offsets.put(new Partition(fields[0], partition), offset);
+            }
+        }
+        if (checksum != 0 && checksum != checksum(lines(offsets))) {
+            throw new LogException(LogException.Category.CORRUPT, path + " does not match its checksum", null);
         }
         return offsets;
     }
 
     public void write(Map<Partition, Long> offsets) throws IOException {
-        StringBuilder text = new StringBuilder("0\n").append(offsets.size()).append('\n');
+        replace(offsets.size(), lines(offsets));
+    }
+
+    /**
+     * Adds a CRC-32C as two entries of a partition that cannot exist, so the format stays Apache Kafka's. The second is 0, for
+     * "no checksum": releases 1 and 2 keep only that one when they rewrite the file.
+     */
+    public void writeWithChecksum(Map<Partition, Long> offsets) throws IOException {
+        String lines = lines(offsets);
+        replace(offsets.size() + 2, lines + CHECKSUM + " 0 " + checksum(lines) + "\n" + CHECKSUM + " 0 0\n");
+    }
+
+    private static long checksum(String lines) {
+        var crc = new CRC32C();
+        crc.update(lines.getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
+    }
+
+    private static String lines(Map<Partition, Long> offsets) {
+        StringBuilder text = new StringBuilder();
         offsets.forEach((at, offset) -> text.append(at.topic)
                 .append(' ')
                 .append(at.partition)
                 .append(' ')
                 .append(offset)
                 .append('\n'));
-        WholeFile.replace(disk, path, StandardCharsets.UTF_8.encode(text.toString()));
+        return text.toString();
+    }
+
+    private void replace(int count, String lines) throws IOException {
+        WholeFile.replace(disk, path, StandardCharsets.UTF_8.encode("0\n" + count + "\n" + lines));
     }
 }

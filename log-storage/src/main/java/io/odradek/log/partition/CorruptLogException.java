@@ -17,10 +17,7 @@ public final class CorruptLogException extends LogException {
                         + file
                         + " at position "
                         + position
-                        + ". This replica is not served. If another replica is in sync, stop this broker,"
-                        + " move "
-                        + file.getParent()
-                        + " away and start it again: it copies the partition from the leader. If this is"
+                        + ". This replica is not served; the broker copies it again once another replica leads. If this is"
                         + " the only replica, cutting the file at that position keeps everything before"
                         + " it and loses the rest",
                 cause);

@@ -118,6 +118,10 @@ final class DamageProbe {
         return -1;
     }
 
+    long baseOffsetAt(int position) throws IOException {
+        return read(position, Long.BYTES).getLong(0);
+    }
+
     private ByteBuffer read(int position, int bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
         while (buffer.hasRemaining()) {

@@ -26,7 +26,8 @@ record DamageReport(Path path, DiskFile file, int position, int fileSize, long e
             throw new CorruptLogException(
                     path,
                     position,
-                    "Damaged bytes with whole batches behind them (the next at position " + next + "): " + what,
+                    "Damaged bytes with whole batches behind them (the next at position %d, so offsets %d to %d are affected): %s"
+                            .formatted(next, expectedOffset, probe.baseOffsetAt(next) - 1, what),
                     null);
         }
         if (!probe.endsInside(position) && !laterSegments.isEmpty()) {
@@ -35,9 +36,15 @@ record DamageReport(Path path, DiskFile file, int position, int fileSize, long e
                     position,
                     "Damaged bytes with a later segment behind them ("
                             + laterSegments.getFirst().getFileName()
-                            + "): "
+                            + ", so offsets from " + expectedOffset + " up to that segment are affected): "
                             + what,
                     null);
         }
+    }
+
+    /** Whether it is what a crash usually leaves: a short file or unwritten sectors, and no whole batch after them. */
+    boolean isPlainTornWrite() throws IOException {
+        DamageProbe probe = new DamageProbe(file, fileSize, expectedOffset);
+        return (probe.endsInside(position) || probe.isLostWrite(position)) && probe.validBatchAfter(position) < 0;
     }
 }

@@ -19,8 +19,12 @@ final class EpochCheckpoint {
 
     private EpochCheckpoint() {}
 
+    static Path path(Path directory) {
+        return directory.resolve(NAME);
+    }
+
     static void load(Disk disk, Path directory, EpochHistory into) throws IOException {
-        Path path = directory.resolve(NAME);
+        Path path = path(directory);
         ByteBuffer bytes = WholeFile.read(disk, path, MAX_BYTES).orElse(null);
         if (bytes == null) {
             return;
@@ -41,7 +45,7 @@ final class EpochCheckpoint {
     }
 
     static void delete(Disk disk, Path directory) throws IOException {
-        disk.delete(directory.resolve(NAME));
+        disk.delete(path(directory));
     }
 
     static void save(Disk disk, Path directory, List<EpochHistory.Entry> entries) throws IOException {
@@ -49,6 +53,6 @@ final class EpochCheckpoint {
         for (EpochHistory.Entry entry : entries) {
             text.append(entry.epoch()).append(' ').append(entry.startOffset()).append('\n');
         }
-        WholeFile.replace(disk, directory.resolve(NAME), StandardCharsets.UTF_8.encode(text.toString()));
+        WholeFile.replace(disk, path(directory), StandardCharsets.UTF_8.encode(text.toString()));
     }
 }

@@ -3,6 +3,7 @@ package io.odradek.log.partition;
 import io.odradek.log.batch.BatchFormat;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which leader epoch starts at which offset (KIP-101, KIP-279). Epochs and offsets grow along the
@@ -25,6 +26,8 @@ final class EpochHistory {
     private final List<Entry> entries = new ArrayList<>();
     private long version;
     private long savedVersion;
+    private long verifiableFrom;
+    private @Nullable EpochHistory frozen;
 
     /** Grows with every change. */
     long version() {
@@ -122,9 +125,30 @@ final class EpochHistory {
 
     /** A copy that stays as it is. */
     EpochHistory copy() {
-        EpochHistory copy = new EpochHistory();
-        copy.entries.addAll(entries);
+        EpochHistory copy = frozen;
+        if (copy == null || copy.version != version) {
+            copy = new EpochHistory();
+            copy.entries.addAll(entries);
+            copy.version = version;
+            copy.verifiableFrom = verifiableFrom;
+            frozen = copy;
+        }
         return copy;
+    }
+
+    /** Below this offset Apache Kafka wrote the log, and its epochs need not match the batches. */
+    long verifiableFrom() {
+        return verifiableFrom;
+    }
+
+    void verifiableFrom(long offset) {
+        verifiableFrom = offset;
+    }
+
+    /** Whether a batch header is corrupt: its checksum does not cover the epoch. */
+    boolean contradicts(long offset, int epoch) {
+        int known = epochAt(offset);
+        return offset >= verifiableFrom && known >= 0 && epoch != BatchFormat.NO_LEADER_EPOCH && epoch != known;
     }
 
     /** The epoch of the batch at {@code offset}, or -1. */

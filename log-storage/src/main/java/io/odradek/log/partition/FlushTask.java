@@ -46,14 +46,16 @@ public final class FlushTask {
      * @param epochs null when they are saved already
      * @param epochVersion of the history that {@code epochs} are from
      * @param producers a snapshot of them, where one is due
+     * @param indexed base offsets of the segments whose indexes are fsynced, and need their checksums updated
      */
     record Beside(
             List<Path> directories,
             @Nullable List<EpochHistory.Entry> epochs,
             long epochVersion,
             @Nullable ByteBuffer producers,
-            JournalTicket.Change ticket) {
-        static final Beside NOTHING = new Beside(List.of(), null, 0, null, JournalTicket.Change.NONE);
+            JournalTicket.Change ticket,
+            List<Long> indexed) {
+        static final Beside NOTHING = new Beside(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of());
     }
 
     /**
@@ -128,6 +130,9 @@ public final class FlushTask {
             }
             if (beside.epochs != null) {
                 EpochCheckpoint.save(disk, directory, beside.epochs);
+            }
+            for (long base : beside.indexed) {
+                SegmentChecksums.read(disk, directory, base).extend();
             }
             for (Path changed : beside.directories) {
                 disk.syncDirectory(changed);

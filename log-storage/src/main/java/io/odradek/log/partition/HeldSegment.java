@@ -67,8 +67,7 @@ public final class HeldSegment implements AutoCloseable {
 
     /** The checksum does not cover the epoch; where epochs began is known apart from it. */
     private boolean isOfItsEpoch(SoundScan scan) {
-        int known = epochs.epochAt(scan.baseOffset());
-        return known < 0 || known == scan.leaderEpoch();
+        return !epochs.contradicts(scan.baseOffset(), scan.leaderEpoch());
     }
 
     private SoundScan scan(long position, long nextOffset) {
@@ -107,12 +106,15 @@ public final class HeldSegment implements AutoCloseable {
                 return new Mending.Done(write(batches.slice(batches.position(), at - batches.position()), damage));
             }
         }
-        return new Mending.NeedsMore(next);
+        return next == endOffset ? new Mending.Differs() : new Mending.NeedsMore(next);
     }
 
+    /** The offsets must join exactly: in a compacted log, other batches of the same size would fit, too. */
     private boolean isSoundFrom(long position, long offset) throws IOException {
         SoundScan scan = scan(position, offset);
-        return position == size || (scan.next() && isOfItsEpoch(scan));
+        return position == size
+                ? offset == endOffset
+                : scan.next() && scan.baseOffset() == offset && isOfItsEpoch(scan);
     }
 
     private int write(ByteBuffer sound, SegmentDamage damage) throws IOException {

@@ -32,6 +32,12 @@ final class JournalReplay {
         return !tickets.isEmpty();
     }
 
+    /** Whether the log may have records in a journal that is gone. */
+    boolean lacksJournal() throws IOException {
+        Journal journal = parts.ticket.journal();
+        return isDue() && journal != null && !journal.hasFile();
+    }
+
     /** Writes what the journal has behind the segment's last whole batch, where its file ends; false if that is nothing. */
     boolean extend(Segment segment) throws IOException {
         Journal journal = parts.ticket.journal();
@@ -50,6 +56,17 @@ final class JournalReplay {
             });
         }
         return isDue() && segment.fileSize() > end;
+    }
+
+    /** Whether the journal has later bytes of the segment, but not those that would connect them. */
+    boolean hasGap(Segment segment) throws IOException {
+        Journal journal = parts.ticket.journal();
+        for (long ticket : tickets) {
+            if (journal != null && journal.backlogEnd(ticket, segment.baseOffset()) > segment.sizeInBytes()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Not where a version that knows no tickets has truncated the log since, and written to it. */

@@ -42,6 +42,8 @@ final class LogFlushes {
         }
         try {
             parts.ticket.giveBack(parts.segments.active());
+            // A clean shutdown must not vouch for a log that was never confirmed.
+            parts.integrity.persistFrom(LogCondition.UNVERIFIED);
         } catch (IOException e) {
             throw parts.health.failed(e, "close");
         }
@@ -90,7 +92,9 @@ final class LogFlushes {
         boolean snapshot = reach.checkpoint() && !parts.snapshots.has(reach.endOffset());
         boolean written = reach.endOffset() > parts.offsets.flushed();
         List<SharedFile> files = new ArrayList<>();
+        List<Long> indexed = new ArrayList<>(snapshot ? List.of(active.baseOffset()) : List.of());
         for (Segment sealed : parts.dirty.sealed) {
+            indexed.add(sealed.baseOffset());
             files.addAll(sealed.filesForCheckpoint());
         }
         if (snapshot || parts.truncation.isPending()) {
@@ -109,7 +113,8 @@ final class LogFlushes {
                 parts.epochs.isSaved() ? null : parts.epochs.entries(),
                 parts.epochs.version(),
                 snapshot ? ProducerSnapshot.encode(parts.producers) : null,
-                change);
+                change,
+                indexed);
         parts.dirty.sealed.clear();
         parts.dirty.directories.clear();
         return new FlushTask(parts, reach, files, beside, null);

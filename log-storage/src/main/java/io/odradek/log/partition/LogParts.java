@@ -24,6 +24,8 @@ final class LogParts {
     final CleanedMark cleaned;
     final JournalTicket ticket;
     final Truncation truncation;
+    final LogStartMarker startMarker;
+    final LogIntegrity integrity = new LogIntegrity(this);
 
     /** {@link PartitionLog#reconfigure} exchanges it. */
     LogConfig config;
@@ -41,6 +43,7 @@ final class LogParts {
         this.ticket = new JournalTicket(disk, directory, journal);
         this.truncation = new Truncation(disk, directory, ticket);
         this.segments = new SegmentList(disk, directory);
+        this.startMarker = new LogStartMarker(disk, directory);
         this.snapshots = new ProducerSnapshots(disk, directory);
     }
 }

@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class LogReader {
 
     private final SegmentList segments;
+    private final EpochHistory epochs;
 
-    LogReader(SegmentList segments) {
+    LogReader(SegmentList segments, EpochHistory epochs) {
+        this.epochs = epochs;
         this.segments = segments;
     }
 
@@ -130,7 +132,7 @@ final class LogReader {
         return stable;
     }
 
-    private static ReadOutcome slice(
+    private ReadOutcome slice(
             Segment segment, int start, long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws IOException {
         int end = segment.positionOf(limitOffset);
@@ -147,6 +149,6 @@ final class LogReader {
         long next = end == segment.sizeInBytes()
                 ? segment.nextOffset()
                 : segment.offsetAt(end, Math.min(limitOffset, segment.nextOffset()));
-        return new LogSlice(segment.sharedFile().retain(), start, end - start, offset, next);
+        return new LogSlice(segment.sharedFile().retain(), start, end - start, offset, next, epochs.copy());
     }
 }

@@ -1,12 +1,8 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.journal.Journal;
-import io.odradek.log.segment.AbortedTransaction;
-import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -14,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +25,8 @@ import org.slf4j.event.Level;
  * reads a few kilobytes. Otherwise everything from the recovery point on is read and its checksums
  * are computed; a torn end is cut and given what the journal has ({@link JournalReplay}), a damaged
  * middle is refused ({@link DamageReport}).
+ *
+ * <p>Whatever suggests that acknowledged records are missing is recorded in {@link LogIntegrity}.
  *
  * <p>The recovery point is believed only as far as a producer snapshot stands at or below it: a
  * checkpoint leaves one behind, a truncation below takes it away, so a recovery point that a
@@ -114,19 +113,28 @@ final class LogRecovery {
 
     private LogParts run() throws IOException {
         readDirectory();
-        EpochCheckpoint.load(disk, directory, parts.epochs);
-        parts.epochs.saved(parts.epochs.version());
+        loadEpochs();
+        boolean epochsVerified = true;
         if (bases.isEmpty()) {
+            if (info.expected()) {
+                parts.integrity.note(LogCondition.INCOMPLETE, "it has no segment");
+            }
             startEmpty();
-        } else if (!info.cleanShutdown() || replay.isDue() || !openClean()) {
-            recover();
+        } else {
+            epochsVerified =
+                    SegmentChecksums.read(disk, directory, bases.last()).matchesEpochs();
+            if (parts.startMarker.offset() >= 0) {
+                parts.integrity.hole(logStart(), bases.first(), "the first segment is gone");
+            }
+            if (!info.cleanShutdown() || replay.isDue() || !openClean()) {
+                recover();
+            }
         }
-        if (parts.segments.active().nextOffset() < info.logStartOffset()) {
+        if (parts.segments.active().nextOffset() < logStart()) {
             restartAtStart();
         }
         long end = parts.segments.active().nextOffset();
-        parts.offsets.opened(
-                Math.min(end, Math.max(info.logStartOffset(), parts.segments.baseOffset(0))), info.recoveryPoint());
+        parts.offsets.opened(Math.min(end, Math.max(logStart(), parts.segments.baseOffset(0))), info.recoveryPoint());
         parts.epochs.clampTo(end);
         parts.epochs.startAt(parts.offsets.logStart());
         parts.cleaned.open(info.cleanedTo(), parts.offsets.logStart(), end);
@@ -134,10 +142,48 @@ final class LogRecovery {
             disk.syncDirectory(directory);
         }
         parts.truncation.settle(parts.segments.active());
+        if (!epochsVerified) {
+            new EpochCheck(parts).run();
+        }
+        verifyEnd(end);
+        if (parts.segments.count() > 1) {
+            parts.startMarker.createIfAbsent(parts.segments.baseOffset(0));
+        }
         if (newOwner != null) {
             begin(newOwner);
         }
         return parts;
+    }
+
+    private long logStart() {
+        return Math.max(info.logStartOffset(), parts.startMarker.offset());
+    }
+
+    private void loadEpochs() throws IOException {
+        parts.epochs.verifiableFrom(importedTo);
+        try {
+            EpochCheckpoint.load(disk, directory, parts.epochs);
+        } catch (LogException malformed) {
+            LOG.warn("Ignoring a corrupt file: {}", malformed.getMessage());
+            parts.epochs.clear();
+            EpochCheckpoint.delete(disk, directory);
+        }
+        parts.epochs.saved(parts.epochs.version());
+    }
+
+    /** Compares the log's end with the checkpoints of its log directory, which outlive a lost or stale partition directory. */
+    private void verifyEnd(long end) throws IOException {
+        long known = Math.max(info.durableOffset(), info.cleanShutdown() ? info.recoveryPoint() : 0);
+        if (end < known) {
+            parts.integrity.note(
+                    LogCondition.INCOMPLETE, "offsets %d to %d are missing at its end".formatted(end, known - 1));
+        }
+        parts.integrity.persistFrom(LogCondition.TORN);
+    }
+
+    private boolean hasValidIndexes(long base) throws IOException {
+        SegmentChecksums checksums = SegmentChecksums.read(disk, directory, base);
+        return indexed.contains(base) && checksums.matchesLookupIndexes() && checksums.matchesTransactionIndex();
     }
 
     private void begin(UUID owner) throws IOException {
@@ -179,6 +225,8 @@ final class LogRecovery {
             SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(parts.snapshots::found);
             importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo);
             replay.found(file);
+            parts.integrity.found(file);
+            parts.startMarker.found(file);
             if (file.endsWith(Truncation.MARK)) {
                 parts.truncation.found();
             }
@@ -194,6 +242,7 @@ final class LogRecovery {
             deleteIfOrphan(file, base);
             deleteIfOrphan(file, SegmentFiles.offset(file, SegmentFiles.OFFSET_INDEX));
             deleteIfOrphan(file, SegmentFiles.offset(file, SegmentFiles.TRANSACTION_INDEX));
+            deleteIfOrphan(file, SegmentFiles.offset(file, SegmentFiles.CHECKSUMS));
         }
         deleteBelowStart();
     }
@@ -210,7 +259,7 @@ final class LogRecovery {
     private void deleteBelowStart() throws IOException {
         while (bases.size() > 1) {
             Long second = bases.higher(bases.first());
-            if (second == null || second > info.logStartOffset()) {
+            if (second == null || second > logStart()) {
                 return;
             }
             Segment.deleteFiles(disk, directory, bases.first());
@@ -223,8 +272,9 @@ final class LogRecovery {
             replay.end();
             disk.syncDirectory(directory);
         }
-        long start = Math.max(0, info.logStartOffset());
+        long start = Math.max(0, logStart());
         parts.segments.add(Segment.create(disk, directory, start, config.indexIntervalBytes()));
+        parts.integrity.persistFrom(LogCondition.TORN);
         if (newOwner != null) {
             // Now, for most file systems sync the other name along with it.
             PartitionMetadata.write(disk, directory, newOwner);
@@ -243,7 +293,7 @@ final class LogRecovery {
      * and its offsets must not be given out again.
      */
     private void restartAtStart() throws IOException {
-        LOG.info("{}: everything left ends below the log's start {}; starting there", directory, info.logStartOffset());
+        LOG.info("{}: everything left ends below the log's start {}; starting there", directory, logStart());
         parts.snapshots.deleteAbove(-1);
         while (parts.segments.count() > 0) {
             disk.syncDirectory(directory);
@@ -258,7 +308,7 @@ final class LogRecovery {
 
     /** False when the files do not look like a clean shutdown; nothing is lost by trying. */
     private boolean openClean() throws IOException {
-        if (!indexed.contains(bases.last())) {
+        if (!hasValidIndexes(bases.last())) {
             return false;
         }
         Segment active =
@@ -267,21 +317,26 @@ final class LogRecovery {
             return false;
         }
         loose = active;
-        if (active.sizeInBytes() != active.fileSize()) {
+        long end = active.nextOffset();
+        if (active.sizeInBytes() != active.fileSize() || (end != info.recoveryPoint() && !parts.snapshots.has(end))) {
             LOG.warn("{} was not closed cleanly after all; recovering it", directory);
             active.closeHandles();
             return false;
         }
         addSealedBelow(active.baseOffset());
         parts.segments.add(active);
-        long end = active.nextOffset();
-        long from = parts.snapshots.loadAtMost(end, parts.producers);
-        replayProducers(parts, from, end, nowMs, config.indexIntervalBytes());
+        long from = ProducerReplay.restore(parts, end, nowMs);
+        if (end != info.recoveryPoint()) {
+            parts.integrity.worsen(LogCondition.UNVERIFIED);
+        }
         parts.offsets.recovered(end, from == end ? end : Math.max(from, parts.segments.baseOffset(0)));
         return true;
     }
 
     private void recover() throws IOException {
+        if (replay.lacksJournal()) {
+            parts.integrity.note(LogCondition.SUSPECT, "the journal is missing");
+        }
         if (parts.truncation.isPending()) {
             // Snapshots that it deleted may not come back with the next crash, and then vouch for
             // indexes that were being written anew.
@@ -300,16 +355,18 @@ final class LogRecovery {
         }
         addSealedBelow(base);
         Segment segment = openFrom(base, trusted);
-        List<EpochHistory.Entry> saved = parts.epochs.entries();
+        EpochHistory saved = parts.epochs.copy();
         parts.epochs.clampTo(segment.nextOffset()); // the scan tells what comes after
-        RecoveryScan scan = new RecoveryScan(parts, nowMs);
+        RecoveryScan scan = new RecoveryScan(parts, saved, nowMs);
         long bytes = 0;
         boolean cut = false;
         while (true) {
             parts.segments.add(segment);
             scanned.add(segment);
             int from = segment.sizeInBytes();
+            int sizeFound = segment.fileSize();
             DamageReport damage = scan.run(segment);
+            boolean plain = damage == null || damage.isPlainTornWrite();
             cut |= cutTornEnd(segment, damage);
             Long next = bases.higher(segment.baseOffset());
             if ((next == null || segment.nextOffset() < next) && replay.extend(segment)) {
@@ -322,12 +379,30 @@ final class LogRecovery {
                         lostFrom,
                         segment.nextOffset() - 1);
             }
+            if (segment.sizeInBytes() < sizeFound) {
+                parts.integrity.note(
+                        plain ? LogCondition.TORN : LogCondition.SUSPECT,
+                        "%d bytes from offset %d on were truncated as torn or corrupt"
+                                .formatted(sizeFound - segment.sizeInBytes(), segment.nextOffset()));
+            }
             bytes += segment.sizeInBytes() - from;
             if (next == null) {
+                if (replay.hasGap(segment)) {
+                    parts.integrity.note(
+                            LogCondition.SUSPECT,
+                            "the journal shows records after offset %d that it cannot restore"
+                                    .formatted(segment.nextOffset()));
+                }
                 break;
             }
             boolean joins = next == segment.nextOffset() || (next > segment.nextOffset() && next <= importedTo);
-            if (damage != null || !joins) {
+            if (!joins && segment.nextOffset() < next && next < info.durableOffset()) {
+                // No crash explains this gap, and the segments after it hold committed records.
+                parts.integrity.hole(segment.nextOffset(), next, "a segment is short or gone");
+            } else if (damage != null || !joins) {
+                parts.integrity.note(
+                        LogCondition.SUSPECT,
+                        "the segments after offset %d were removed".formatted(segment.nextOffset()));
                 LOG.warn(
                         "{}: removing what follows offset {}: the bytes before it were lost",
                         directory,
@@ -339,7 +414,13 @@ final class LogRecovery {
             var _ = FullDisk.allows(segment::sealIndexes);
             segment = Segment.openUntrusted(disk, directory, next, config.indexIntervalBytes());
         }
-        parts.epochs.restore(saved, scan.epochsFound(), parts.segments.active().nextOffset());
+        parts.epochs.restore(
+                saved.entries(), scan.epochsFound(), parts.segments.active().nextOffset());
+        scan.checkLastOffset(Math.max(importedTo, Math.max(info.recoveryPoint(), info.durableOffset())));
+        if (!info.cleanShutdown() || replay.isDue() || parts.segments.end() != info.recoveryPoint()) {
+            parts.integrity.worsen(LogCondition.UNVERIFIED);
+        }
+        parts.integrity.persistFrom(LogCondition.TORN);
         settle(bytes, cut);
         long end = parts.segments.active().nextOffset();
         parts.offsets.recovered(end, Math.min(trusted, end));
@@ -358,13 +439,16 @@ final class LogRecovery {
                 segment.nextOffset(),
                 segment.fileSize() - segment.sizeInBytes(),
                 damage.what());
+        if (!damage.isPlainTornWrite()) {
+            Quarantine.saveTail(disk, segment.path(), damage.file(), damage.position(), nowMs);
+        }
         segment.cutBack();
         return true;
     }
 
     /** Opens the segment to scan with what is trusted of it already taken in. */
     private Segment openFrom(long base, long trusted) throws IOException {
-        if (trusted > base && indexed.contains(base)) {
+        if (trusted > base && hasValidIndexes(base)) {
             Segment segment = Segment.openTrusted(disk, directory, base, trusted, config.indexIntervalBytes());
             if (segment != null && segment.nextOffset() == trusted) {
                 return segment;
@@ -376,19 +460,15 @@ final class LogRecovery {
         if (trusted > base) {
             // No way into the middle: read all of it, and the producers from its start.
             LOG.info("{}: the index of segment {} is unusable; rebuilding it", directory, base);
-            long from = parts.snapshots.loadAtMost(base, parts.producers);
-            replayProducers(parts, from, base, nowMs, config.indexIntervalBytes());
+            ProducerReplay.restore(parts, base, nowMs);
         }
         return Segment.openUntrusted(disk, directory, base, config.indexIntervalBytes());
     }
 
     private void addSealedBelow(long base) throws IOException {
+        var check = new SealedSegmentCheck(parts, logStart(), importedTo, nowMs);
         for (Long sealed : bases.headSet(base)) {
-            if (!indexed.contains(sealed)) {
-                LOG.info("{}: rebuilding the missing index of segment {}", directory, sealed);
-                Segment.rebuildIndexes(disk, directory, sealed, config.indexIntervalBytes());
-            }
-            parts.segments.addUnopened(sealed);
+            check.add(sealed, Objects.requireNonNull(bases.higher(sealed)), indexed.contains(sealed));
         }
         parts.segments.endOfUnopened(base);
     }
@@ -432,50 +512,18 @@ final class LogRecovery {
             for (SharedFile file : segment.filesForCheckpoint()) {
                 file.file().sync();
             }
+            if (segment.baseOffset() < parts.segments.active().baseOffset()
+                    || segment.baseOffset() < info.recoveryPoint()) {
+                SegmentChecksums.rewrite(disk, directory, segment.baseOffset());
+            } else {
+                // No recovery point vouches for its indexes yet.
+                disk.delete(SegmentFiles.of(directory, segment.baseOffset(), SegmentFiles.CHECKSUMS));
+            }
             return;
         }
         segment.sharedFile().file().sync();
         if (segment.baseOffset() < parts.segments.active().baseOffset()) {
             parts.dirty.sealed.add(segment);
         }
-    }
-
-    // ------------------------------------------------------------------ producers
-
-    /** Shows the headers of [from, end) to the producer table; from -1 means the log's start. */
-    static void replayProducers(LogParts parts, long from, long end, long nowMs, int indexIntervalBytes)
-            throws IOException {
-        SegmentList segments = parts.segments;
-        for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
-            if (segments.baseOffset(i) >= end) {
-                return;
-            }
-            Segment segment = segments.get(i, indexIntervalBytes);
-            HeaderScan headers = segment.headersFrom(segment.positionOf(from));
-            while (headers.next() && headers.header().baseOffset() < end) {
-                RecordBatchView batch = headers.header();
-                if (batch.producerId() >= 0) {
-                    var _ = show(parts.producers, batch, marker(segment, headers), nowMs);
-                }
-            }
-        }
-    }
-
-    private static @Nullable TransactionMarker marker(Segment segment, HeaderScan headers) throws IOException {
-        return headers.header().isControl()
-                ? segment.readMarker(headers.position()).orElse(null)
-                : null;
-    }
-
-    /** Returns the transaction that the batch aborted, if it did. */
-    static @Nullable AbortedTransaction show(
-            ProducerStateTable table, RecordBatchView batch, @Nullable TransactionMarker marker, long nowMs) {
-        if (marker != null) {
-            return table.updateMarker(batch, marker, nowMs);
-        }
-        if (!batch.isControl()) {
-            table.update(batch, nowMs);
-        }
-        return null;
     }
 }

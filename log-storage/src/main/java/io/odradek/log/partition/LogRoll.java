@@ -77,6 +77,7 @@ final class LogRoll {
     }
 
     private void begin(Segment old, long nowMs) throws IOException {
+        parts.startMarker.createIfAbsent(parts.segments.baseOffset(0));
         Segment fresh =
                 Segment.create(parts.disk, parts.directory, old.nextOffset(), parts.config.indexIntervalBytes());
         parts.segments.add(fresh);

@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.Impatience;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.SoundScan;
@@ -21,9 +22,11 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
     private final int sizeInBytes;
     private final long firstOffset;
     private final long nextOffset;
+    private final EpochHistory epochs;
 
     /** Takes over one hold on {@code file}. */
-    LogSlice(SharedFile file, long position, int sizeInBytes, long firstOffset, long nextOffset) {
+    LogSlice(SharedFile file, long position, int sizeInBytes, long firstOffset, long nextOffset, EpochHistory epochs) {
+        this.epochs = epochs;
         this.file = file;
         this.position = position;
         this.sizeInBytes = sizeInBytes;
@@ -75,6 +78,10 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return file.file().sendable();
     }
 
+    DiskFile file() {
+        return file.file();
+    }
+
     /** Where in its file the slice begins. */
     public long position() {
         return position;
@@ -86,13 +93,21 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
      */
     public int soundBytes() throws IOException {
         SoundScan scan = new SoundScan(file.file(), position, position + sizeInBytes, Long.MIN_VALUE, nextOffset);
-        boolean whole = scan.run();
-        return whole ? sizeInBytes : (int) (scan.position() - position);
+        long valid = position;
+        long certain = position;
+        long expected = firstOffset;
+        while (scan.next() && !epochs.contradicts(scan.baseOffset(), scan.leaderEpoch())) {
+            // A batch after a gap may have a corrupt base offset, which only the next batch shows.
+            certain = scan.baseOffset() > expected ? valid : scan.position();
+            valid = scan.position();
+            expected = scan.nextOffset();
+        }
+        return valid == position + sizeInBytes ? sizeInBytes : (int) (certain - position);
     }
 
     /** The beginning of the slice, which takes over its hold on the file. */
     public LogSlice first(int bytes) {
-        return new LogSlice(file, position, bytes, firstOffset, nextOffset);
+        return new LogSlice(file, position, bytes, firstOffset, nextOffset, epochs);
     }
 
     @Override

@@ -95,13 +95,19 @@ final class LogTrim {
 
     private void afterTruncation() throws IOException {
         long end = end();
+        if (end < parts.offsets.logStart()) {
+            parts.startMarker.clear();
+        }
+        long base = parts.segments.active().baseOffset();
+        if (SegmentChecksums.read(parts.disk, parts.directory, base).isOutdatedByTruncation()) {
+            SegmentChecksums.rewrite(parts.disk, parts.directory, base);
+        }
         parts.offsets.truncatedTo(end);
         parts.epochs.truncateTo(end);
         var _ = parts.segments.active().firstTimestamp(); // An append reads nothing.
         // A new leader has its followers cut a few batches, while everyone waits.
         if (!parts.producers.rollBack(end)) {
-            long from = parts.snapshots.loadAtMost(end, parts.producers);
-            LogRecovery.replayProducers(parts, from, end, roll.activeSinceMs(), interval());
+            ProducerReplay.restore(parts, end, roll.activeSinceMs());
         }
     }
 
@@ -111,6 +117,7 @@ final class LogTrim {
         try {
             begin(offset);
             parts.ticket.throwAway();
+            parts.startMarker.clear();
             boolean several = parts.segments.count() > 1;
             Segment last = parts.segments.active();
             boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();
@@ -160,7 +167,7 @@ final class LogTrim {
                 throw parts.health.failed(e, "advance the start of");
             }
         }
-        return new SegmentDeletion(parts.disk, parts.directory, gone, open);
+        return new SegmentDeletion(parts, gone, open);
     }
 
     /** See {@link PartitionLog#startUnder}. */

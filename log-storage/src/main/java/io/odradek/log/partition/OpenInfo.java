@@ -10,13 +10,30 @@ package io.odradek.log.partition;
  * @param logStartOffset the last {@link PartitionLog#logStartOffset} that was saved; 0 when
  *     unknown. A log without files starts here
  * @param cleanedTo the last {@link PartitionLog#cleanedTo} that was saved; 0 when unknown
+ * @param durableOffset the records below it were committed and fsynced here; 0 when unknown
+ * @param expected whether the log should exist already, so that creating it means that it was lost
  */
-public record OpenInfo(boolean cleanShutdown, long recoveryPoint, long logStartOffset, long cleanedTo) {
+public record OpenInfo(
+        boolean cleanShutdown,
+        long recoveryPoint,
+        long logStartOffset,
+        long cleanedTo,
+        long durableOffset,
+        boolean expected) {
 
     /** For a log that does not exist yet, or of which nothing is known. */
     public static final OpenInfo UNKNOWN = new OpenInfo(false, 0, 0, 0);
 
     public OpenInfo(boolean cleanShutdown, long recoveryPoint, long logStartOffset) {
         this(cleanShutdown, recoveryPoint, logStartOffset, 0);
+    }
+
+    public OpenInfo(boolean cleanShutdown, long recoveryPoint, long logStartOffset, long cleanedTo) {
+        this(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, 0, false);
+    }
+
+    /** For a log that should exist and does not. */
+    public static OpenInfo lost(long durableOffset) {
+        return new OpenInfo(false, 0, 0, 0, durableOffset, true);
     }
 }

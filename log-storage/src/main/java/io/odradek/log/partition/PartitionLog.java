@@ -53,7 +53,7 @@ public final class PartitionLog {
     private PartitionLog(LogParts parts, long nowMs) {
         this.parts = parts;
         this.segments = parts.segments;
-        this.reader = new LogReader(parts.segments);
+        this.reader = new LogReader(parts.segments, parts.epochs);
         this.times = new TimeLookup(parts.segments, parts.epochs);
         this.roll = new LogRoll(parts, nowMs);
         this.trim = new LogTrim(parts, roll);
@@ -113,6 +113,11 @@ public final class PartitionLog {
 
     public Path directory() {
         return parts.directory;
+    }
+
+    /** What this log can prove about the records that it acknowledged. */
+    public LogIntegrity integrity() {
+        return parts.integrity;
     }
 
     /** The first offset that may be read. */
@@ -409,7 +414,7 @@ public final class PartitionLog {
                 if (marker == null && view.isControl()) {
                     marker = TransactionMarker.find(view).orElse(null);
                 }
-                AbortedTransaction aborted = LogRecovery.show(parts.producers, view, marker, nowMs);
+                AbortedTransaction aborted = ProducerReplay.show(parts.producers, view, marker, nowMs);
                 if (aborted != null) {
                     active.aborted(aborted);
                 }
@@ -763,6 +768,7 @@ public final class PartitionLog {
 
     private void closeHandles(String why) throws LogException {
         parts.health.closed(why);
+        parts.startMarker.cancelAdvances();
         try {
             segments.closeHandles();
         } catch (IOException e) {

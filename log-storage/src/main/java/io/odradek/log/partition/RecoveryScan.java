@@ -27,9 +27,17 @@ final class RecoveryScan {
     private final BatchValidator validator = new BatchValidator();
     private final RecordBatchView view = new RecordBatchView();
     private final List<EpochHistory.Span> found = new ArrayList<>();
+    private final EpochHistory saved;
+
+    /** Where the last batch was expected to begin, and where it does. */
+    private long lastExpected;
+
+    private long lastBase;
     private ByteBuffer chunk = ByteBuffer.allocate(0);
 
-    RecoveryScan(LogParts parts, long nowMs) {
+    /** @param saved the epochs as leader-epoch-checkpoint has them */
+    RecoveryScan(LogParts parts, EpochHistory saved, long nowMs) {
+        this.saved = saved;
         this.parts = parts;
         this.nowMs = nowMs;
     }
@@ -83,16 +91,43 @@ final class RecoveryScan {
     }
 
     private void take(Segment segment) throws IOException {
+        checkEpoch();
+        lastExpected = segment.nextOffset();
+        lastBase = view.baseOffset();
         segment.index(view);
         parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
         note(view.leaderEpoch(), view.baseOffset(), view.lastOffset());
         if (view.producerId() >= 0) {
             TransactionMarker marker =
                     view.isControl() ? TransactionMarker.find(view).orElse(null) : null;
-            AbortedTransaction aborted = LogRecovery.show(parts.producers, view, marker, nowMs);
+            AbortedTransaction aborted = ProducerReplay.show(parts.producers, view, marker, nowMs);
             if (aborted != null) {
                 segment.aborted(aborted);
             }
+        }
+    }
+
+    /** No checksum covers the epoch. One that the checkpoint lacks was never flushed, or is corrupt. */
+    private void checkEpoch() {
+        int epoch = view.leaderEpoch();
+        long offset = view.baseOffset();
+        if (epoch == BatchFormat.NO_LEADER_EPOCH || offset < saved.verifiableFrom()) {
+            return;
+        }
+        if (epoch < 0 || !parts.epochs.mayFollow(epoch, offset)) {
+            parts.integrity.corrupt("the leader epoch falls to %d at offset %d".formatted(epoch, offset));
+        } else if (saved.contradicts(offset, epoch)) {
+            parts.integrity.unconfirmedEpoch(offset);
+        }
+    }
+
+    /**
+     * No checksum covers a base offset either, and no later batch contradicts that of the last one. Compaction leaves gaps too,
+     * but seldom there, and seldom of a single bit.
+     */
+    void checkLastOffset(long knownEnd) {
+        if (Long.bitCount(lastBase ^ lastExpected) == 1 && parts.segments.end() > knownEnd) {
+            parts.integrity.offsetJump(lastExpected, lastBase);
         }
     }
 

@@ -17,13 +17,19 @@ public final class SegmentDeletion {
     private final Path directory;
     private final List<Long> baseOffsets;
     private final List<Segment> open;
+    private final LogStartMarker marker;
+    private final int generation;
+    private final long logStart;
 
     /**
      * @param open those of them that are to be closed
      */
-    SegmentDeletion(Disk disk, Path directory, List<Long> baseOffsets, List<Segment> open) {
-        this.disk = disk;
-        this.directory = directory;
+    SegmentDeletion(LogParts log, List<Long> baseOffsets, List<Segment> open) {
+        this.disk = log.disk;
+        this.directory = log.directory;
+        this.marker = log.startMarker;
+        this.generation = marker.generation();
+        this.logStart = log.offsets.logStart();
         this.baseOffsets = baseOffsets;
         this.open = open;
     }
@@ -32,13 +38,13 @@ public final class SegmentDeletion {
         return baseOffsets.isEmpty();
     }
 
-    /** Call it once, on any one thread. */
+    /** Also persists the new log start, even if it {@link #isEmpty}. Call it once, on any one thread. */
     public void run() throws IOException {
         for (Segment segment : open) {
             segment.closeHandles();
         }
         // The names of later segments come first: a crash may not leave a log with a later start.
-        disk.syncDirectory(directory);
+        marker.advance(logStart, generation);
         for (long baseOffset : baseOffsets) {
             Segment.deleteFiles(disk, directory, baseOffset);
             disk.syncDirectory(directory);

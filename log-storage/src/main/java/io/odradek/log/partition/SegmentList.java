@@ -11,12 +11,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A log's segments by base offset. The last one is active; the others are opened when somebody
  * needs them. Confined to its log.
  */
 final class SegmentList {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentList.class);
 
     /** Where a segment begins, and the segment once it was opened. */
     private static final class Entry {
@@ -33,6 +36,9 @@ final class SegmentList {
         // Whether an I/O thread has read what opening reads, and what it met. Each holds for one opening.
         volatile boolean brought;
         volatile @Nullable IOException notBrought;
+
+        /** Whether the offset and time indexes match their checksums; null until they were compared. */
+        volatile @Nullable Boolean indexesValid = true;
 
         Entry(long baseOffset, @Nullable Segment segment) {
             this.baseOffset = baseOffset;
@@ -94,11 +100,42 @@ final class SegmentList {
         Segment segment = entry.segment;
         if (segment == null) {
             awaitFiles(entry);
+            rebuildIfCorrupt(entry, indexIntervalBytes);
             segment = Impatience.whole(
                     () -> Segment.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
             entry.segment = segment;
         }
         return segment;
+    }
+
+    /** Reads both indexes once in a process, at the segment's first use instead of at the start. */
+    private boolean hasValidIndexes(Entry entry) throws IOException {
+        Boolean valid = entry.indexesValid;
+        if (valid == null) {
+            valid = SegmentChecksums.read(disk, directory, entry.baseOffset).matchesLookupIndexes();
+            entry.indexesValid = valid;
+        }
+        return valid;
+    }
+
+    private void rebuildIfCorrupt(Entry entry, int indexIntervalBytes) throws IOException {
+        if (!hasValidIndexes(entry)) {
+            entry.indexesValid = Impatience.whole(() -> {
+                rebuild(entry.baseOffset, indexIntervalBytes);
+                return true;
+            });
+        }
+    }
+
+    private void rebuild(long baseOffset, int indexIntervalBytes) throws IOException {
+        LOG.warn("{}: rebuilding the corrupt indexes of segment {}", directory, baseOffset);
+        Segment.rebuildIndexes(disk, directory, baseOffset, indexIntervalBytes);
+        SegmentChecksums.rewrite(disk, directory, baseOffset);
+    }
+
+    /** The last segment's indexes were just rebuilt. */
+    void trustIndexesOfLast() {
+        entries.getLast().indexesValid = true;
     }
 
     /** Puts an impatient reader off until an I/O thread has brought the segment's files. */
@@ -118,6 +155,7 @@ final class SegmentList {
     private void bring(Entry entry) {
         try {
             Segment.bring(disk, directory, entry.baseOffset);
+            var _ = hasValidIndexes(entry);
         } catch (IOException e) {
             entry.notBrought = e;
         }
@@ -240,6 +278,7 @@ final class SegmentList {
     void addUnopened(long baseOffset) {
         check(baseOffset);
         entries.add(new Entry(baseOffset, null));
+        entries.getLast().indexesValid = null;
     }
 
     void add(Segment segment) {
@@ -288,6 +327,7 @@ final class SegmentList {
         entry.facts = null;
         entry.aborts = null;
         if (entry.segment == null) {
+            rebuildIfCorrupt(entry, indexIntervalBytes);
             entry.segment = Segment.openSealed(disk, directory, entry.baseOffset, endOffset, indexIntervalBytes);
         }
     }

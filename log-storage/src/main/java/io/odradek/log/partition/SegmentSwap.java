@@ -34,6 +34,7 @@ final class SegmentSwap {
     private final long end;
     private final Path announcement;
     private boolean renamed;
+    private volatile boolean withdrawn;
 
     /**
      * @param bases of the old segments, the first of which is the new one's
@@ -68,6 +69,7 @@ final class SegmentSwap {
             disk.delete(SegmentFiles.of(directory, base, SegmentFiles.OFFSET_INDEX));
             disk.delete(SegmentFiles.of(directory, base, SegmentFiles.TIME_INDEX));
             disk.delete(SegmentFiles.of(directory, base, SegmentFiles.TRANSACTION_INDEX));
+            disk.delete(SegmentFiles.of(directory, base, SegmentFiles.CHECKSUMS));
         }
         for (String kind : List.of(SegmentFiles.TIME_INDEX, SegmentFiles.OFFSET_INDEX, SegmentFiles.LOG)) {
             Path path = SegmentFiles.of(directory, bases.getFirst(), kind);
@@ -77,6 +79,9 @@ final class SegmentSwap {
 
     /** After {@link #rename}, on an I/O thread: makes it durable and tidies up. */
     void settle() throws IOException {
+        if (!withdrawn) {
+            SegmentChecksums.writeCompacted(disk, directory, bases.getFirst());
+        }
         disk.syncDirectory(directory);
         for (long base : bases) {
             disk.delete(SegmentFiles.of(directory, base, SegmentFiles.LOG + SegmentFiles.DELETED));
@@ -90,6 +95,7 @@ final class SegmentSwap {
      * recovery must not undo: forgets an announced swap, completes a renamed one.
      */
     void withdraw() throws IOException {
+        withdrawn = true;
         if (renamed) {
             disk.syncDirectory(directory);
         }
@@ -136,6 +142,7 @@ final class SegmentSwap {
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.OFFSET_INDEX));
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.TIME_INDEX));
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.TRANSACTION_INDEX));
+        disk.delete(SegmentFiles.of(directory, first, SegmentFiles.CHECKSUMS));
         Path log = SegmentFiles.of(directory, first, SegmentFiles.LOG);
         Path cleaned = log.resolveSibling(log.getFileName() + SegmentFiles.CLEANED);
         if (disk.exists(cleaned)) {

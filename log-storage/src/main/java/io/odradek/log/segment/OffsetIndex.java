@@ -58,10 +58,9 @@ final class OffsetIndex {
         return entries.intAt(entry, 4);
     }
 
-    /** Where to start looking for {@code offset}: the position of a batch at or before it. */
-    int positionFor(long offset) throws IOException {
-        int entry = entries.leading(one -> offset(one) <= offset) - 1;
-        return entry < 0 ? 0 : position(entry);
+    /** Where to start looking for {@code offset}: the entry of a batch at or before it, or -1. */
+    int entryFor(long offset) throws IOException {
+        return entries.leading(one -> offset(one) <= offset) - 1;
     }
 
     /** The position of the last indexed batch that starts at or before {@code position}, or 0. */

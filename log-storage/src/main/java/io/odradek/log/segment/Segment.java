@@ -233,7 +233,7 @@ public final class Segment {
         return segment.opened(() -> {
             segment.offsets.truncate(0);
             segment.times.truncate(0);
-            segment.aborted().truncateTo(baseOffset);
+            segment.clearAborted();
         });
     }
 
@@ -368,6 +368,11 @@ public final class Segment {
         return known;
     }
 
+    /** Empties the transaction index, to rebuild it. */
+    public void clearAborted() throws IOException {
+        aborted().truncateTo(Long.MIN_VALUE);
+    }
+
     // ------------------------------------------------------------------ appending
 
     /**
@@ -466,8 +471,16 @@ public final class Segment {
         if (known >= 0) {
             return known;
         }
-        HeaderScan scan = headersFrom(offsets.positionFor(offset));
+        int entry = offsets.entryFor(offset);
+        HeaderScan scan = headersFrom(entry < 0 ? 0 : offsets.position(entry));
+        long lastAtLeast = entry < 0 ? baseOffset : offsets.offset(entry);
+        long baseAtLeast = baseOffset;
         while (scan.next()) {
+            // No checksum covers a base offset. One that became smaller would hide its batch from readers.
+            if (scan.header().baseOffset() < baseAtLeast || scan.header().lastOffset() < lastAtLeast) {
+                throw new DamagedSegmentException(path, scan.position());
+            }
+            baseAtLeast = scan.header().nextOffset();
             if (scan.header().lastOffset() >= offset) {
                 return (int) scan.position();
             }

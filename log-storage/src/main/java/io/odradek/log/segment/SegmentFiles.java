@@ -14,6 +14,9 @@ public final class SegmentFiles {
     public static final String TRANSACTION_INDEX = ".txnindex";
     public static final String PRODUCER_SNAPSHOT = ".snapshot";
 
+    /** Our own: checksums of the three indexes. */
+    public static final String CHECKSUMS = ".checksums";
+
     /** An empty file: Apache Kafka wrote the segments below its offset, and its compaction leaves gaps between them. */
     public static final String IMPORTED = ".imported";
 
@@ -24,10 +27,11 @@ public final class SegmentFiles {
     public static final String DELETED = ".deleted";
 
     /** Everything a segment may consist of, the log itself first. */
-    static final List<String> ALL = List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, PRODUCER_SNAPSHOT);
+    static final List<String> ALL =
+            List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, CHECKSUMS, PRODUCER_SNAPSHOT);
 
     /** What a segment itself consists of. */
-    static final List<String> OWN = List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX);
+    static final List<String> OWN = List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, CHECKSUMS);
 
     private static final int DIGITS = 20;
 

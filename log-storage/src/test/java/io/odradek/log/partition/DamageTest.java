@@ -110,7 +110,8 @@ final class DamageTest {
         assertEquals(LogException.Category.CORRUPT, e.category());
         String message = String.valueOf(e.getMessage());
         assertTrue(message.contains(last() + " at position 0"), message);
-        assertTrue(message.contains("copies the partition from the leader"), message);
+        assertTrue(message.contains("offsets 192 to 193 are affected"), message);
+        assertTrue(message.contains("copies it again once another replica leads"), message);
     }
 
     @Test

@@ -83,7 +83,7 @@ final class ProducerRollBackTest {
 
     private static void show(List<Written> log, ProducerStateTable table) {
         for (Written written : log) {
-            LogRecovery.show(table, new RecordBatchView().wrap(written.batch, 0), written.marker, 1);
+            ProducerReplay.show(table, new RecordBatchView().wrap(written.batch, 0), written.marker, 1);
         }
     }
 

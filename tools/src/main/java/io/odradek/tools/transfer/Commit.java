@@ -43,6 +43,8 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
             InitialVoters.FILE_NAME,
             "bootstrap.checkpoint",
             ".served-offset",
+            ".served-offset.copy",
+            ".page-cache",
             ".metadata-log-begun");
 
     /** Coordinators write here as soon as the original runs, be it only to be compared. */

@@ -1,0 +1,23 @@
+package io.odradek.log.partition;
+
+/** What a log can prove about the records that it acknowledged, from best to worst. The order is part of the control protocol. */
+public enum LogCondition {
+    /** It has every record: its files match a clean shutdown, or it has been in sync since it was opened. */
+    COMPLETE,
+    /** Recovered after a crash with nothing wrong in sight. Only another replica can show that no tail is missing. */
+    UNVERIFIED,
+    /** Recovery truncated what looked like a torn write. */
+    TORN,
+    /** Recovery truncated something that a crash rarely leaves, or the journal is gone. */
+    SUSPECT,
+    /** It ends below an offset that it is known to have had. What is left is a valid prefix. */
+    INCOMPLETE,
+    /** Records before its end are missing or wrong. Fetching from its end cannot repair it. */
+    CORRUPT,
+    /** It cannot be opened or read. */
+    UNREADABLE;
+
+    public boolean isAtLeast(LogCondition other) {
+        return compareTo(other) >= 0;
+    }
+}

@@ -1,0 +1,139 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.io.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A log's {@link LogCondition}, and the findings behind it. Recovery destroys most evidence, so the condition is persisted as an
+ * empty file {@code CONDITION-MISSING.condition}, which a full disk still accepts, until {@link #confirm}. Confined to its log.
+ */
+public final class LogIntegrity {
+    private static final Pattern MARKER = Pattern.compile("([a-z]+)-(\\d{1,18})\\.condition");
+    private static final int FINDINGS_MAX = 20;
+
+    private final LogParts parts;
+    private final List<Path> markers = new ArrayList<>();
+    private final List<String> findings = new ArrayList<>();
+    private LogCondition condition = LogCondition.COMPLETE;
+    private long missingOffsets;
+    private long missingBeforeRestart;
+    private long offsetJump;
+    private long epochsConfirmedTo = Long.MAX_VALUE;
+
+    LogIntegrity(LogParts parts) {
+        this.parts = parts;
+    }
+
+    public LogCondition condition() {
+        return condition;
+    }
+
+    /** What is wrong, with the affected offsets; for the operator. */
+    public List<String> findings() {
+        return findings.isEmpty() && !markers.isEmpty()
+                ? List.of("see the server log of an earlier start")
+                : List.copyOf(findings);
+    }
+
+    /** How many offsets below the log end are in holes. */
+    public long missingOffsets() {
+        return Math.max(missingOffsets, missingBeforeRestart);
+    }
+
+    /** The log end offset, corrected for a last batch whose base offset looks corrupt. */
+    public long plausibleEndOffset() {
+        return parts.segments.end() - offsetJump;
+    }
+
+    /** From this offset on, only the batches' own headers vouch for their leader epochs. */
+    public long epochsConfirmedTo() {
+        return epochsConfirmedTo;
+    }
+
+    /** Corruption was found while the log is in use. A restart forgets it until it is found again. */
+    public void corrupt(String finding) {
+        note(LogCondition.CORRUPT, finding);
+    }
+
+    /** The replica is in the ISR: whatever this log holds is the partition's content. Durable with the next flush. */
+    public void confirm() throws LogException {
+        condition = LogCondition.COMPLETE;
+        missingOffsets = 0;
+        missingBeforeRestart = 0;
+        offsetJump = 0;
+        findings.clear();
+        try {
+            while (!markers.isEmpty()) {
+                parts.disk.delete(markers.removeLast());
+                parts.dirty.directories.add(parts.directory);
+            }
+        } catch (IOException e) {
+            throw parts.health.failed(e, "confirm");
+        }
+    }
+
+    /** One of the files in the log's directory. */
+    void found(Path file) {
+        Matcher name = MARKER.matcher(String.valueOf(file.getFileName()));
+        if (!name.matches()) {
+            return;
+        }
+        markers.add(file);
+        missingBeforeRestart = Math.max(missingBeforeRestart, Long.parseLong(name.group(2)));
+        Stream.of(LogCondition.values())
+                .filter(one -> one.name().equalsIgnoreCase(name.group(1)))
+                .forEach(this::worsen);
+    }
+
+    void worsen(LogCondition found) {
+        if (found.isAtLeast(condition)) {
+            condition = found;
+        }
+    }
+
+    void note(LogCondition found, String finding) {
+        worsen(found);
+        if (findings.size() < FINDINGS_MAX) {
+            findings.add(finding);
+        }
+    }
+
+    /** The offsets from {@code from} up to {@code to} are gone, and later ones are not. */
+    void hole(long from, long to, String cause) {
+        if (from < to) {
+            missingOffsets += to - from;
+            corrupt("offsets %d to %d are missing: %s".formatted(from, to - 1, cause));
+        }
+    }
+
+    void offsetJump(long expected, long found) {
+        offsetJump = found - expected;
+        corrupt("the last batch has base offset %d instead of %d".formatted(found, expected));
+    }
+
+    void unconfirmedEpoch(long offset) {
+        epochsConfirmedTo = Math.min(epochsConfirmedTo, offset);
+        worsen(LogCondition.TORN);
+    }
+
+    /** Makes the condition durable if it is {@code threshold} or worse. Blocks. */
+    void persistFrom(LogCondition threshold) throws IOException {
+        if (!condition.isAtLeast(threshold)) {
+            return;
+        }
+        Path marker = parts.directory.resolve(
+                condition.name().toLowerCase(Locale.ROOT) + "-" + missingOffsets() + ".condition");
+        if (!markers.contains(marker)) {
+            parts.disk.open(marker, Disk.Mode.CREATE).close();
+            markers.add(marker);
+            parts.disk.syncDirectory(parts.directory);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code .quarantine/TIME_MS/TOPIC-PARTITION/} in a log directory: records that a replica had to drop although they may have been
+ * acknowledged. An operator can read them with kafka-dump-log.sh until they are purged. Every method blocks.
+ */
+public final class Quarantine {
+    private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
+    private static final String NAME = ".quarantine";
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    private Quarantine() {}
+
+    /** Moves a closed log there, and returns its new place. */
+    public static Path moveLog(Disk disk, Path log, long nowMs) throws IOException {
+        Path target = freePlace(disk, log, nowMs);
+        disk.rename(log, target);
+        disk.syncDirectory(parent(target));
+        disk.syncDirectory(parent(log));
+        return target;
+    }
+
+    /** A new, empty directory for records of {@code log}. */
+    public static Path createFor(Disk disk, Path log, long nowMs) throws IOException {
+        Path target = freePlace(disk, log, nowMs);
+        disk.createDirectories(target);
+        disk.syncDirectory(parent(target));
+        return target;
+    }
+
+    /** Copies a slice into a directory of {@link #createFor}, as a segment file. */
+    public static void save(Disk disk, Path target, LogSlice slice) throws IOException {
+        copy(
+                disk,
+                slice.file(),
+                slice.position(),
+                slice.position() + slice.sizeInBytes(),
+                SegmentFiles.of(target, slice.firstOffset(), SegmentFiles.LOG));
+    }
+
+    /** Copies the end of a segment that is about to be truncated, if the disk has space. */
+    static void saveTail(Disk disk, Path segment, DiskFile file, long position, long nowMs) throws IOException {
+        var _ = FullDisk.allows(() -> {
+            Path copy = createFor(disk, parent(segment), nowMs).resolve(segment.getFileName());
+            copy(disk, file, position, file.size(), copy);
+            LOG.warn("Quarantined {} from position {} on as {}", segment, position, copy);
+        });
+    }
+
+    /** Deletes what is older than {@code cutoffMs}, and then the oldest while the disk has less than {@code freeBytesMin}. */
+    public static void purge(Disk disk, Path logDirectory, long cutoffMs, long freeBytesMin) throws IOException {
+        var byTime = new TreeMap<Long, Path>();
+        for (Path entry : disk.list(logDirectory.resolve(NAME))) {
+            String name = String.valueOf(entry.getFileName());
+            if (name.matches("\\d{1,18}")) {
+                byTime.put(Long.parseLong(name), entry);
+            }
+        }
+        for (var entry : byTime.entrySet()) {
+            boolean expired = entry.getKey() < cutoffMs;
+            if (!expired && disk.usableBytes(logDirectory) >= freeBytesMin) {
+                return;
+            }
+            delete(disk, entry.getValue(), 2);
+            LOG.info(
+                    "Purged {}: {}",
+                    entry.getValue(),
+                    expired ? "log.quarantine.retention.ms has passed" : "the disk is nearly full");
+        }
+    }
+
+    private static void delete(Disk disk, Path path, int depth) throws IOException {
+        if (depth > 0 && disk.isDirectory(path)) {
+            for (Path child : disk.list(path)) {
+                delete(disk, child, depth - 1);
+            }
+        }
+        disk.delete(path);
+    }
+
+    private static Path freePlace(Disk disk, Path log, long nowMs) throws IOException {
+        Path root = log.resolveSibling(NAME);
+        for (long time = nowMs; ; time++) {
+            Path target = root.resolve(Long.toString(time)).resolve(log.getFileName());
+            if (!disk.exists(target)) {
+                disk.createDirectories(parent(target));
+                disk.syncDirectory(parent(root));
+                disk.syncDirectory(root);
+                return target;
+            }
+        }
+    }
+
+    private static void copy(Disk disk, DiskFile source, long from, long to, Path target) throws IOException {
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, to - from));
+        try (DiskFile copy = disk.open(target, Disk.Mode.CREATE)) {
+            long at = from;
+            while (at < to && source.read(chunk.clear().limit((int) Math.min(chunk.capacity(), to - at)), at) > 0) {
+                copy.write(chunk.flip(), at - from);
+                at += chunk.limit();
+            }
+            copy.sync();
+        }
+        disk.syncDirectory(parent(target));
+    }
+
+    private static Path parent(Path path) {
+        return Objects.requireNonNull(path.getParent());
+    }
+}

@@ -1,0 +1,181 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The file {@code BASE.checksums}: length and hash of each index of a segment, because Apache Kafka's index formats have no
+ * checksum. An index that does not match is rebuilt from the log, so a false alarm costs only time, and this file needs no atomic
+ * update. A segment without it, as releases 1 and 2 wrote them, is trusted. Every method blocks.
+ */
+final class SegmentChecksums {
+    private static final List<String> INDEXES =
+            List.of(SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.TRANSACTION_INDEX);
+
+    /** The file's 64-bit fields: length and hash of each index, then these. */
+    private static final int COMPACTED_BYTES = 6;
+
+    private static final int EPOCHS_HASH = 7;
+    private static final int OWN_HASH = 8;
+    private static final int FILE_BYTES = 9 * Long.BYTES;
+
+    /** Of FNV-1a, which can resume from its own result: a checkpoint reads only the new index entries. */
+    private static final long PRIME = 0x100000001b3L;
+
+    private static final long BASIS = 0xcbf29ce484222325L;
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    private final Disk disk;
+    private final Path directory;
+    private final long base;
+    private final long[] fields = {0, BASIS, 0, BASIS, 0, BASIS, -1, 0};
+    private boolean unreadable;
+
+    private SegmentChecksums(Disk disk, Path directory, long base) {
+        this.disk = disk;
+        this.directory = directory;
+        this.base = base;
+    }
+
+    static SegmentChecksums read(Disk disk, Path directory, long base) throws IOException {
+        var checksums = new SegmentChecksums(disk, directory, base);
+        ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES);
+        try (DiskFile file = disk.open(checksums.path(SegmentFiles.CHECKSUMS), Disk.Mode.READ)) {
+            int read = 0;
+            while (bytes.hasRemaining() && read >= 0) {
+                read = file.read(bytes, bytes.position());
+            }
+        } catch (NoSuchFileException none) {
+            return checksums;
+        }
+        checksums.unreadable =
+                bytes.getLong(OWN_HASH * Long.BYTES) != hash(BASIS, bytes.array(), OWN_HASH * Long.BYTES);
+        if (!checksums.unreadable) {
+            bytes.clear().asLongBuffer().get(checksums.fields);
+        }
+        return checksums;
+    }
+
+    /** After the indexes were rebuilt or truncated. */
+    static void rewrite(Disk disk, Path directory, long base) throws IOException {
+        new SegmentChecksums(disk, directory, base).extend();
+    }
+
+    /** Also records the segment's size: a copy from before the compaction has the same name and the same offsets. */
+    static void writeCompacted(Disk disk, Path directory, long base) throws IOException {
+        var checksums = new SegmentChecksums(disk, directory, base);
+        checksums.fields[COMPACTED_BYTES] = checksums.size(checksums.path(SegmentFiles.LOG));
+        checksums.extend();
+    }
+
+    /** Covers the entries that were appended since the last call, durably. */
+    void extend() throws IOException {
+        boolean written = FullDisk.allows(() -> {
+            for (int i = 0; i < INDEXES.size(); i++) {
+                Path index = path(INDEXES.get(i));
+                long size = size(index);
+                if (size > fields[2 * i]) {
+                    fields[2 * i + 1] = hash(fields[2 * i + 1], index, fields[2 * i], size);
+                    fields[2 * i] = size;
+                }
+            }
+            fields[EPOCHS_HASH] = epochsHash();
+            write();
+        });
+        // Retention may have deleted the segment meanwhile.
+        if (!written || !disk.exists(path(SegmentFiles.LOG))) {
+            disk.delete(path(SegmentFiles.CHECKSUMS));
+        }
+    }
+
+    private void write() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES);
+        bytes.asLongBuffer().put(fields);
+        bytes.putLong(OWN_HASH * Long.BYTES, hash(BASIS, bytes.array(), OWN_HASH * Long.BYTES));
+        try (DiskFile file = disk.open(path(SegmentFiles.CHECKSUMS), Disk.Mode.CREATE)) {
+            file.write(bytes, 0);
+            file.sync();
+        }
+    }
+
+    boolean matchesLookupIndexes() throws IOException {
+        return matches(0) && matches(1);
+    }
+
+    boolean matchesTransactionIndex() throws IOException {
+        return matches(2);
+    }
+
+    /** Whether {@code leader-epoch-checkpoint} is unchanged since this file was written. */
+    boolean matchesEpochs() throws IOException {
+        return fields[EPOCHS_HASH] == epochsHash();
+    }
+
+    boolean allowsLogSize(long bytes) {
+        return fields[COMPACTED_BYTES] < 0 || fields[COMPACTED_BYTES] == bytes;
+    }
+
+    /** Whether a truncation has removed something that is covered. */
+    boolean isOutdatedByTruncation() throws IOException {
+        for (int i = 0; i < INDEXES.size(); i++) {
+            if (fields[2 * i] > 0 && size(path(INDEXES.get(i))) < fields[2 * i]) {
+                return true;
+            }
+        }
+        return fields[COMPACTED_BYTES] >= 0;
+    }
+
+    private boolean matches(int i) throws IOException {
+        return !unreadable && hash(BASIS, path(INDEXES.get(i)), 0, fields[2 * i]) == fields[2 * i + 1];
+    }
+
+    private long epochsHash() throws IOException {
+        Path epochs = EpochCheckpoint.path(directory);
+        return hash(BASIS, epochs, 0, size(epochs));
+    }
+
+    private long size(Path path) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            return file.size();
+        } catch (NoSuchFileException none) {
+            return 0;
+        }
+    }
+
+    /** Of as much of the range as the file has. */
+    private long hash(long start, Path path, long from, long to) throws IOException {
+        if (from >= to) {
+            return start;
+        }
+        long hash = start;
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, to - from));
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            long at = from;
+            while (at < to && file.read(chunk.clear().limit((int) Math.min(chunk.capacity(), to - at)), at) > 0) {
+                hash = hash(hash, chunk.array(), chunk.position());
+                at += chunk.position();
+            }
+            return hash;
+        } catch (NoSuchFileException none) {
+            return start;
+        }
+    }
+
+    private static long hash(long start, byte[] bytes, int length) {
+        long hash = start;
+        for (int i = 0; i < length; i++) {
+            hash = (hash ^ (bytes[i] & 0xff)) * PRIME;
+        }
+        return hash;
+    }
+
+    private Path path(String suffix) {
+        return SegmentFiles.of(directory, base, suffix);
+    }
+}
