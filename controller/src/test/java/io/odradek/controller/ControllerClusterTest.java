@@ -231,6 +231,7 @@ final class ControllerClusterTest {
         int leader = cluster.leader();
         FakeBroker again = witness.at(cluster.voters().get(leader - 1));
         brokers.add(again);
+        assertTrue(again.register().hasRegistered());
         TestCluster.await(
                 "the dead broker's leaderships to move",
                 () -> again.image.topic("orders").orElseThrow().partitions().stream()

@@ -267,6 +267,7 @@ public final class BrokerCore {
                 ground.transport(),
                 view,
                 replicas.directories().memory(),
+                replicas.replicaReports(),
                 sessionSettings(endpoints),
                 follower::committed);
         session = opened;

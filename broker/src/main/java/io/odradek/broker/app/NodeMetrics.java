@@ -11,6 +11,7 @@ import io.odradek.broker.metrics.FetchSessionMetrics;
 import io.odradek.broker.metrics.GcMetrics;
 import io.odradek.broker.metrics.GroupMetrics;
 import io.odradek.broker.metrics.IdentityMetrics;
+import io.odradek.broker.metrics.IntegrityMetrics;
 import io.odradek.broker.metrics.LogSizes;
 import io.odradek.broker.metrics.LogUpkeepMetrics;
 import io.odradek.broker.metrics.MetadataMetrics;
@@ -65,6 +66,7 @@ final class NodeMetrics {
                     new RequestMetrics(broker.netMetrics().times()),
                     new LogSizes(core.replicas()),
                     new GroupMetrics(core.groups(), core.view(), core.replicas()),
+                    new IntegrityMetrics(core.replicas().integrityStats()),
                     new QuotaMetrics(broker.quotas().throttled()),
                     new QueueMetrics(core.queues().figures()),
                     new ClientMetrics(core.clientReports()));

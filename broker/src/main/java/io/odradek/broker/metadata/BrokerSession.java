@@ -56,6 +56,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     private final ControlTransport transport;
     private final MetadataView view;
     private final DirectoryMemory memory;
+    private final ReplicaReportQueue reports;
     private final SessionSettings settings;
     private final LongConsumer committed;
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
@@ -104,10 +105,12 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
             ControlTransport transport,
             MetadataView view,
             DirectoryMemory memory,
+            ReplicaReportQueue reports,
             SessionSettings settings,
             LongConsumer committed) {
         this.committed = committed;
         this.memory = memory;
+        this.reports = reports;
         this.shard = shard;
         this.transport = transport;
         this.view = view;
@@ -127,6 +130,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     /** Begins to register. */
     public void start() {
         shard.execute(() -> {
+            reports.onUnsent(() -> heartbeatSoon(0));
             registerByNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.registrationTimeoutMs());
             open();
         });
@@ -312,6 +316,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                     answer.getControllerId());
         }
         attached = true;
+        reports.resendAll();
         firstRefusedNanos = NO_EPOCH;
         brokerEpoch = answer.getBrokerEpoch();
         unfenceAtOffset = answer.getUnfenceAtOffset();
@@ -371,7 +376,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
             end();
             return;
         }
-        if (!told) {
+        if (!told || reports.hasUnsent()) {
             heartbeatSoon(0);
             return;
         }
@@ -489,6 +494,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                         .setWantFence(fenced && remembering)
                         .setServedOffset(servedOffset)
                         .setWantShutdown(stopping)
+                        .setReplicaReports(reports.nextBatch())
                         .addAllCordonedLogDirs(Uuids.toProto(cordonedLogDirs))
                         .addAllOfflineLogDirs(Uuids.toProto(offlineLogDirs)))
                 .build());

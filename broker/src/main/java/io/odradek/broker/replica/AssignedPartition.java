@@ -10,7 +10,9 @@ final class AssignedPartition {
     final String topic;
 
     /** This broker never had it before. */
-    final boolean fresh;
+    boolean fresh;
+
+    final ReplicaIntegrity.State integrity = new ReplicaIntegrity.State();
 
     LogStore.@Nullable Opening opening;
     PartitionImage image;

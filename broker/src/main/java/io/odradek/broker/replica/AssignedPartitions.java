@@ -12,6 +12,7 @@ import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.store.OpenedLog;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
@@ -42,6 +43,7 @@ final class AssignedPartitions {
     private final Shard control;
     private final Fetchers fetchers;
     private final Repairs repairs;
+    private final ReplicaIntegrity integrity;
     private final Map<PartitionKey, AssignedPartition> partitions = new HashMap<>();
     private final Set<LogDirectory> failedDirectories = new HashSet<>();
     private boolean closed;
@@ -53,7 +55,9 @@ final class AssignedPartitions {
             LogStore store,
             Shard control,
             Fetchers fetchers,
-            Repairs repairs) {
+            Repairs repairs,
+            ReplicaIntegrity integrity) {
+        this.integrity = integrity;
         this.shard = shard;
         this.upkeep = upkeep;
         this.shared = shared;
@@ -145,37 +149,34 @@ final class AssignedPartitions {
             assume(assigned, assigned.hosted);
             fetchers.throttleChanged(assigned.hosted);
         }
-        copyAnewIfNobodyMinds(update.key(), assigned);
+        review(update.key(), assigned);
     }
 
-    /**
-     * A log that recovery refused gives way to a new one once another broker leads and nothing
-     * counts on what this one had.
-     */
-    private void copyAnewIfNobodyMinds(PartitionKey key, AssignedPartition assigned) {
-        int self = shard.rules().brokerId();
-        PartitionImage at = assigned.image;
-        if (!assigned.damaged
-                || closed
-                || at.leader() == PartitionImage.NO_LEADER
-                || at.isr().contains(self)
-                || at.eligibleLeaderReplicas().contains(self)
-                || at.lastKnownElr().contains(self)) {
-            return;
+    /** Replaces a corrupt log as soon as that is safe, and keeps the controller informed until then. */
+    private void review(PartitionKey key, AssignedPartition assigned) {
+        if (!closed && integrity.mayRebuild(assigned)) {
+            integrity.rebuilding(key, assigned);
+            assigned.damaged = false;
+            assigned.failed = false;
+            assigned.fresh = false;
+            @Nullable HostedPartition hosted = assigned.hosted;
+            if (hosted == null) {
+                open(key, assigned, store::openAnew);
+            } else {
+                close(hosted, suspend(hosted, store::openAnew));
+            }
         }
-        assigned.damaged = false;
-        assigned.failed = false;
-        LOG.warn(
-                "Partition {}-{} is copied anew from broker {}: nothing counts on the damaged copy, which is set aside.",
-                assigned.topic,
-                key.partition(),
-                at.leader());
-        open(key, assigned, store::openAnew);
+        integrity.report(key, assigned);
     }
 
     private void assume(AssignedPartition assigned, HostedPartition hosted) {
+        boolean fetches = integrity.assume(assigned, hosted);
         hosted.apply(assigned.image, assigned.settings.minInsyncReplicas());
-        fetchers.assign(hosted);
+        if (fetches) {
+            fetchers.assign(hosted);
+        } else {
+            fetchers.remove(hosted);
+        }
     }
 
     private void open(PartitionKey key, AssignedPartition assigned) {
@@ -197,7 +198,7 @@ final class AssignedPartitions {
 
     private void opened(PartitionKey key, AssignedPartition assigned, OpenedLog result) {
         switch (result) {
-            case OpenedLog.Failed(LogException cause) -> {
+            case OpenedLog.Failed(LogException cause, long watermark) -> {
                 assigned.failed = true;
                 if (isDeleted(assigned)) {
                     return;
@@ -212,7 +213,8 @@ final class AssignedPartitions {
                         key.partition(),
                         cause.getMessage());
                 assigned.damaged = cause.category() == LogException.Category.CORRUPT;
-                copyAnewIfNobodyMinds(key, assigned);
+                integrity.failedToOpen(assigned, watermark);
+                review(key, assigned);
             }
             case OpenedLog.Offline() -> {
                 assigned.failed = true;
@@ -225,8 +227,14 @@ final class AssignedPartitions {
                         key.partition());
             }
             case OpenedLog.Ready(PartitionLog opened, long watermark) -> {
-                HostedPartition hosted =
-                        new HostedPartition(shard, upkeep, shared, key, assigned.topic, opened, watermark);
+                HostedPartition hosted = new HostedPartition(
+                        shard,
+                        upkeep,
+                        shared,
+                        key,
+                        assigned.topic,
+                        opened,
+                        integrity.opened(key, assigned, opened, watermark));
                 if (assigned.gone != null || closed) {
                     retire(hosted, assigned.gone);
                     return;
@@ -244,6 +252,7 @@ final class AssignedPartitions {
                 hosted.delay(assigned.settings.deliveryDelayMs());
                 assume(assigned, hosted);
                 upkeep.checkpoints().queue(hosted);
+                review(key, assigned);
             }
         }
     }
@@ -278,6 +287,7 @@ final class AssignedPartitions {
         partitions.remove(key);
         repairs.forget(key);
         assigned.gone = leaving;
+        integrity.report(key, assigned);
         if (assigned.hosted != null) {
             dismiss(assigned.hosted);
             retire(assigned.hosted, leaving);
@@ -305,6 +315,7 @@ final class AssignedPartitions {
                 assigned.hosted = null;
                 dismiss(hosted);
                 retire(hosted, null);
+                integrity.report(key, assigned);
             }
         });
     }
@@ -317,15 +328,21 @@ final class AssignedPartitions {
      * @param gone null: its log stays
      */
     private void retire(HostedPartition hosted, LogStore.@Nullable Leaving gone) {
+        close(hosted, () -> {
+            if (gone != null) {
+                control.execute(() -> store.delete(gone));
+            }
+        });
+    }
+
+    private static void close(HostedPartition hosted, Runnable then) {
         hosted.close(() -> {
             try {
                 hosted.log().close(false);
             } catch (LogException e) {
                 LOG.warn("Closing {} failed.", hosted.log(), e);
             }
-            if (gone != null) {
-                control.execute(() -> store.delete(gone));
-            }
+            then.run();
         });
     }
 
@@ -335,6 +352,7 @@ final class AssignedPartitions {
     boolean mayStop(HostedPartition partition) {
         @Nullable AssignedPartition assigned = partitions.get(partition.key());
         return assigned != null
+                && partition.log().integrity().condition() == LogCondition.COMPLETE
                 && partition.replica().isSettled()
                 && partition.replica().partitionEpoch() == assigned.image.partitionEpoch();
     }
@@ -345,6 +363,10 @@ final class AssignedPartitions {
      * @return opens its log again, wherever it is then
      */
     Runnable suspend(HostedPartition hosted) {
+        return suspend(hosted, store::open);
+    }
+
+    private Runnable suspend(HostedPartition hosted, LogStore.Way way) {
         PartitionKey key = hosted.key();
         AssignedPartition assigned = Objects.requireNonNull(partitions.get(key));
         assigned.hosted = null;
@@ -352,7 +374,7 @@ final class AssignedPartitions {
         dismiss(hosted);
         return () -> {
             if (!isDeleted(assigned) && !closed) {
-                open(key, assigned);
+                open(key, assigned, way);
             }
         };
     }

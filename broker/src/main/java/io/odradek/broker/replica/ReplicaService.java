@@ -4,8 +4,10 @@ import io.odradek.broker.config.LogDirs;
 import io.odradek.broker.convert.Conversions;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataListener;
+import io.odradek.broker.metadata.ReplicaReportQueue;
 import io.odradek.broker.replica.partition.CleanerSettings;
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.IntegrityStats;
 import io.odradek.broker.replica.partition.IsrRequests;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.BrokerDirectories;
@@ -60,6 +62,7 @@ public final class ReplicaService implements MetadataListener {
     private static final int CONVERTED_MEMORY_PART = 8;
 
     private static final long RECOVERY_CHECKPOINT_NANOS = 60_000_000_000L;
+    private static final long QUARANTINE_CHECK_NANOS = 30_000_000_000L;
 
     private final ReplicaSettings settings;
     private final TopicSettings.Source topics;
@@ -74,6 +77,8 @@ public final class ReplicaService implements MetadataListener {
     private final IsrRequests isr;
     private final List<ShardReplicas> replicas = new ArrayList<>();
     private final DirectoryReports reports;
+    private final ReplicaReportQueue replicaReports = new ReplicaReportQueue();
+    private final IntegrityStats integrityStats = new IntegrityStats();
     private final LogCleaner cleaner;
     private Shard.Timer nextCleaning = () -> {};
     private boolean joined;
@@ -101,7 +106,8 @@ public final class ReplicaService implements MetadataListener {
                 (failed, then) -> LogDirectories.mark(disk, io, failed, () -> control.execute(then)),
                 ground.fatal());
         LogDirectories usable = new LogDirectories(found, failures);
-        this.served = new ServedOffsets(disk, usable, control, io);
+        this.served =
+                new ServedOffsets(disk, usable, control, io, settings.rules().durability());
         this.directories =
                 new BrokerDirectories(dirs, usable, served, settings.rules().durability(), control);
         this.store = new LogStore(disk, usable, new Homes(found, directories.beganWithoutSome()), reports, control, io);
@@ -110,7 +116,8 @@ public final class ReplicaService implements MetadataListener {
         this.throttles = new Throttles(control, settings.quotaWindows(), settings.quotaWindowNanos());
         ReplicaSettings each = settings.sharedBy(shards.count());
         for (Shard shard : shards.shards()) {
-            replicas.add(new ShardReplicas(shard, ground, each, store, isr, conversions, throttles));
+            replicas.add(new ShardReplicas(
+                    shard, ground, each, store, isr, conversions, throttles, replicaReports, integrityStats));
         }
         this.cleaner = new LogCleaner(
                 CleanerSettings.of(topics.configs(), ClusterImage.EMPTY),
@@ -142,6 +149,7 @@ public final class ReplicaService implements MetadataListener {
                 settings.firstRetentionNanos(),
                 settings.retentionNanos(),
                 () -> service.everywhere(ShardReplicas::retainAll));
+        service.every(QUARANTINE_CHECK_NANOS, () -> service.store.purgeQuarantine(settings.quarantineRetentionMs()));
         ground.control().execute(service::clean);
         return service;
     }
@@ -204,6 +212,15 @@ public final class ReplicaService implements MetadataListener {
     /** Where records are converted and repacked. Thread-safe. */
     public Conversions conversions() {
         return conversions;
+    }
+
+    /** To be used on the control shard. */
+    public ReplicaReportQueue replicaReports() {
+        return replicaReports;
+    }
+
+    public IntegrityStats integrityStats() {
+        return integrityStats;
     }
 
     public BrokerDirectories directories() {

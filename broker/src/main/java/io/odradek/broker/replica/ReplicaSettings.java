@@ -37,7 +37,8 @@ public record ReplicaSettings(
         Scrubbing scrubbing,
         int openLogsMax,
         long recentBytes,
-        JournalConfig journal) {
+        JournalConfig journal,
+        long quarantineRetentionMs) {
     /** A log has its newest records' file open, and two indexes. */
     private static final int FILES_PER_LOG = 3;
 
@@ -58,7 +59,8 @@ public record ReplicaSettings(
                 scrubbing.among(shards),
                 openLogsMax / shards + 1,
                 recentBytes / shards,
-                journal);
+                journal,
+                quarantineRetentionMs);
     }
 
     /**
@@ -94,6 +96,7 @@ public record ReplicaSettings(
                 limits.memoryBytes() / RECENT_MEMORY_PART,
                 new JournalConfig(
                         rules.durability() == Durability.SYNC ? config.get(LogKeys.JOURNAL_BYTES) : 0,
-                        incarnationId.getMostSignificantBits() ^ incarnationId.getLeastSignificantBits()));
+                        incarnationId.getMostSignificantBits() ^ incarnationId.getLeastSignificantBits()),
+                config.get(LogKeys.QUARANTINE_RETENTION_MS));
     }
 }

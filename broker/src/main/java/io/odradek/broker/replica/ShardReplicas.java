@@ -1,6 +1,7 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.convert.Conversions;
+import io.odradek.broker.metadata.ReplicaReportQueue;
 import io.odradek.broker.net.PeerCalls;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.follow.Fetchers;
@@ -11,6 +12,7 @@ import io.odradek.broker.replica.partition.DueCheckpoints;
 import io.odradek.broker.replica.partition.EndMarker;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.IntegrityStats;
 import io.odradek.broker.replica.partition.IsrRequests;
 import io.odradek.broker.replica.partition.KnownBrokers;
 import io.odradek.broker.replica.partition.LeadershipListener;
@@ -26,6 +28,7 @@ import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.partition.ShardTraffic;
 import io.odradek.broker.replica.partition.ShardTurn;
 import io.odradek.broker.replica.partition.Ticks;
+import io.odradek.broker.replica.partition.TruncationGuard;
 import io.odradek.broker.replica.partition.Upkeep;
 import io.odradek.broker.replica.repair.Repairs;
 import io.odradek.broker.replica.repair.Scrubber;
@@ -82,7 +85,9 @@ public final class ShardReplicas {
             LogStore store,
             IsrRequests isr,
             Conversions conversions,
-            Throttles throttles) {
+            Throttles throttles,
+            ReplicaReportQueue reports,
+            IntegrityStats stats) {
         PeerTransport peers = ground.peers();
         var disk = new ShardDisk(loop, ground.io(), store.deletions(), store.directories(), store.journals());
         this.shard = new ShardTools(
@@ -100,7 +105,8 @@ public final class ShardReplicas {
         this.calls = new PeerCalls(loop, peers, addresses);
         this.fetchers =
                 new Fetchers(shard, settings.fetching(), throttles.following().part(loop), peers);
-        this.repairs = new Repairs(shard, settings.fetching().listener(), peers);
+        var integrity = new ReplicaIntegrity(shard, ground.control(), reports, stats, this::assigned);
+        this.repairs = new Repairs(shard, settings.fetching().listener(), peers, integrity, stats);
         var shared = new HostedPartition.Shared(
                 new Newcomers(),
                 new RecentWrites(settings.recentBytes()),
@@ -109,8 +115,12 @@ public final class ShardReplicas {
                 leaderships,
                 isr,
                 new CoordinatorQuestions(shard.brokers(), questions),
-                fetchers::progress);
-        this.partitions = new AssignedPartitions(shard, upkeep, shared, store, ground.control(), fetchers, repairs);
+                fetchers::progress,
+                new TruncationGuard(shard, ground.disk(), stats),
+                integrity,
+                repairs::damaged);
+        this.partitions =
+                new AssignedPartitions(shard, upkeep, shared, store, ground.control(), fetchers, repairs, integrity);
         this.moves = new DirectoryMoves(shard, partitions, store.futures());
         this.scrubber = new Scrubber(shard, settings.scrubbing(), partitions::keys, partitions::access, repairs);
         loop.execute(scrubber::start);
@@ -120,6 +130,10 @@ public final class ShardReplicas {
         return Optional.ofNullable(shard.brokers().image().brokers().get(broker))
                 .flatMap(image -> image.endpoint(listener))
                 .map(at -> new PeerCalls.Address(at.host(), at.port()));
+    }
+
+    private @Nullable AssignedPartition assigned(PartitionKey key) {
+        return partitions.get(key);
     }
 
     private void endTurn() {

@@ -85,6 +85,11 @@ final class MetricsReference {
             kafka_server_replicamanager_reassigningpartitions | partitions | Above 0: `kafka-reassign-partitions.sh --list` tells which.
             kafka_server_replicamanager_offlinereplicacount | replicas | Above 0: a log directory failed; the log names it.
             kafka_log_logmanager_offlinelogdirectorycount | directories | Above 0: as above.
+            odradek_damaged_replicas | replicas | Above 0 for long: no other replica can repair them. The log names the offsets.
+            odradek_log_corruptions_total | findings | Rises: a disk or a person has changed log files. Check the disk.
+            odradek_log_repairs_total | repairs | Rises with the findings: the damage was repaired.
+            odradek_replica_rebuilds_total | replicas | Rises: whole replicas are being copied, and are out of the ISR meanwhile.
+            odradek_quarantined_offsets_total | offsets | Rises: records that may have been acknowledged are now only in `.quarantine`.
             odradek_log_directory_usable_bytes | bytes | Near 0: producers will be refused.
             kafka_controller_active_brokers | brokers | Fewer than were started: some are down, or no controller hears them.
             kafka_controller_fenced_brokers | brokers | Above 0: these lead nothing and are in no ISR. Start them, or have the cluster forget them.

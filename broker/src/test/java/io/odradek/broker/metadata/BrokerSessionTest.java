@@ -37,6 +37,7 @@ final class BrokerSessionTest {
             transport,
             view,
             memory,
+            new ReplicaReportQueue(),
             new SessionSettings(
                     "cluster",
                     1,

@@ -107,6 +107,7 @@ public final class ImageRecords {
                         .setLeaderEpoch(partition.leaderEpoch())
                         .setPartitionEpoch(partition.partitionEpoch())
                         .setLeaderRecoveryState(partition.recovering() ? 1 : 0)
+                        .setUncleanLeaderEpoch(partition.uncleanLeaderEpoch())
                         .addAllDirectories(toProto(partition.directories())))
                 .build();
     }

@@ -10,6 +10,7 @@ import java.util.UUID;
  * @param eligibleLeaderReplicas out of the ISR but known to hold every committed record (KIP-966)
  * @param directories of the replicas, in their order (KIP-858); empty when nobody has said so of
  *     any
+ * @param uncleanLeaderEpoch the leader epoch that the last unclean election began; 0 if there was none
  */
 public record PartitionImage(
         int partition,
@@ -23,7 +24,8 @@ public record PartitionImage(
         int leaderEpoch,
         int partitionEpoch,
         boolean recovering,
-        List<UUID> directories) {
+        List<UUID> directories,
+        int uncleanLeaderEpoch) {
 
     public static final int NO_LEADER = -1;
 
@@ -32,6 +34,36 @@ public record PartitionImage(
 
     /** A replica is in a directory that does not work, and whose id nobody can read. */
     public static final UUID LOST = new UUID(0, 1);
+
+    /** A partition that never had an unclean election. */
+    public PartitionImage(
+            int partition,
+            List<Integer> replicas,
+            List<Integer> isr,
+            List<Integer> eligibleLeaderReplicas,
+            List<Integer> lastKnownElr,
+            List<Integer> addingReplicas,
+            List<Integer> removingReplicas,
+            int leader,
+            int leaderEpoch,
+            int partitionEpoch,
+            boolean recovering,
+            List<UUID> directories) {
+        this(
+                partition,
+                replicas,
+                isr,
+                eligibleLeaderReplicas,
+                lastKnownElr,
+                addingReplicas,
+                removingReplicas,
+                leader,
+                leaderEpoch,
+                partitionEpoch,
+                recovering,
+                directories,
+                0);
+    }
 
     /** A partition of which nobody has said in which directories it is. */
     public PartitionImage(

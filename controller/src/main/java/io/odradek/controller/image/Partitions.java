@@ -22,12 +22,14 @@ final class Partitions {
                 record.getLeaderEpoch(),
                 record.getPartitionEpoch(),
                 record.getLeaderRecoveryState() != 0,
-                Uuids.fromProto(record.getDirectoriesList()));
+                Uuids.fromProto(record.getDirectoriesList()),
+                record.getUncleanLeaderEpoch());
     }
 
     static PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
         int leader = change.hasLeader() ? change.getLeader() : old.leader();
         boolean newEpoch = leader != old.leader() || change.getLeaderEpochBump();
+        int leaderEpoch = newEpoch ? old.leaderEpoch() + 1 : old.leaderEpoch();
         return new PartitionImage(
                 old.partition(),
                 or(change.hasReplicas(), change.getReplicas(), old.replicas()),
@@ -40,12 +42,13 @@ final class Partitions {
                 or(change.hasAddingReplicas(), change.getAddingReplicas(), old.addingReplicas()),
                 or(change.hasRemovingReplicas(), change.getRemovingReplicas(), old.removingReplicas()),
                 leader,
-                newEpoch ? old.leaderEpoch() + 1 : old.leaderEpoch(),
+                leaderEpoch,
                 old.partitionEpoch() + 1,
                 change.hasLeaderRecoveryState() ? change.getLeaderRecoveryState() != 0 : old.recovering(),
                 change.hasDirectories()
                         ? Uuids.fromProto(change.getDirectories().getValuesList())
-                        : old.directories());
+                        : old.directories(),
+                change.getLeaderRecoveryState() != 0 ? leaderEpoch : old.uncleanLeaderEpoch());
     }
 
     private static List<Integer> or(boolean present, IntList changed, List<Integer> old) {

@@ -131,6 +131,7 @@ public final class Watch implements ControllerLoop.LeadershipListener {
                     if (term == activeTerm) {
                         fenceExpired();
                         electMissingLeaders();
+                        recoverReplicas();
                         rebalance();
                         schedule(term);
                     }
@@ -138,7 +139,16 @@ public final class Watch implements ControllerLoop.LeadershipListener {
                 TICK_NANOS);
     }
 
-    private void fenceExpired() {
+    /** Acts on replica reports, if there are any to act on. */
+    public void recoverReplicas() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.recoveryDue(loop.nowMs())) {
+            loop.submit(ControllerState.recoverReplicas(), _ -> {});
+        }
+    }
+
+    /** Also called after a registration, which may show that a failed broker has a live successor. */
+    public void fenceExpired() {
         @Nullable ControllerState state = loop.state();
         if (state != null && state.hasExpired(loop.nowMs())) {
             // When the log is too busy to take it, the next tick tries again.

@@ -6,6 +6,7 @@ import static io.odradek.controller.image.Uuids.toProto;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.image.Served;
 import io.odradek.controller.state.AlterPartitions;
 import io.odradek.controller.state.Heartbeat;
@@ -62,7 +63,12 @@ final class Mapping {
                 heartbeat.getWantShutdown(),
                 fromProto(heartbeat.getOfflineLogDirsList()),
                 heartbeat.getServedOffset(),
-                Set.copyOf(fromProto(heartbeat.getCordonedLogDirsList())));
+                Set.copyOf(fromProto(heartbeat.getCordonedLogDirsList())),
+                heartbeat.hasReplicaReports()
+                        ? heartbeat.getReplicaReports().getReportsList().stream()
+                                .map(ReplicaReport::fromProto)
+                                .toList()
+                        : null);
     }
 
     static AlterPartitions alterPartitions(AlterPartitionRequest request) {

@@ -86,10 +86,12 @@ final class SessionStream implements StreamObserver<SessionRequest> {
                 Registration registration = Mapping.registration(request.getRegister(), id);
                 brokerId = registration.brokerId();
                 loop.submit(ControllerState.register(registration), this::registered);
+                watch.fenceExpired();
             }
             case HEARTBEAT -> {
                 Heartbeat heartbeat = Mapping.heartbeat(brokerId, id, request.getHeartbeat());
                 loop.submit(ControllerState.heartbeat(heartbeat), this::heard);
+                watch.recoverReplicas();
             }
             // Its leaderships have moved, or it does not care: either way it leaves now.
             case GOODBYE -> close();

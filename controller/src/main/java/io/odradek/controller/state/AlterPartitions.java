@@ -70,7 +70,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
             PartitionImage now = validate(view, draft, item);
             String topic = draft.image().topic(item.topicId()).orElseThrow().name();
             PartitionEdit edit = new PartitionEdit(
-                            item.topicId(), now, view.configs().minInsyncReplicas(topic), view::isActive)
+                            view, item.topicId(), now, view.configs().minInsyncReplicas(topic), view::isActive)
                     .isr(inReplicaOrder(now, item.newIsr()));
             if (!item.recovering()) {
                 edit.recovered();

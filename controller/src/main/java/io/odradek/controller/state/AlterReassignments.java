@@ -65,7 +65,7 @@ public record AlterReassignments(boolean factorMayChange, List<Item> partitions)
         PartitionImage now = topic.get().partitions().get(item.partition());
         boolean unclean = view.configs().uncleanElection(item.topic());
         PartitionEdit edit = new PartitionEdit(
-                        topic.get().id(), now, view.configs().minInsyncReplicas(item.topic()), view::isActive)
+                        view, topic.get().id(), now, view.configs().minInsyncReplicas(item.topic()), view::isActive)
                 .uncleanAllowed(unclean);
         List<Integer> original = Reassignments.original(now);
         @Nullable List<Integer> target = item.replicas();

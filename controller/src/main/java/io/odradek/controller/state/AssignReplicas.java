@@ -73,7 +73,7 @@ public record AssignReplicas(int brokerId, long brokerEpoch, List<Item> replicas
                             .formatted(name, brokerId, Uuids.toString(now.directory(brokerId))));
         }
         PartitionEdit edit = new PartitionEdit(
-                        topic.id(), now, view.configs().minInsyncReplicas(topic.name()), view::isActive)
+                        view, topic.id(), now, view.configs().minInsyncReplicas(topic.name()), view::isActive)
                 .uncleanAllowed(view.configs().uncleanElection(topic.name()))
                 .assign(brokerId, item.directory());
         return anew ? edit.distrust(Set.of(brokerId), Set.of(brokerId)) : edit;

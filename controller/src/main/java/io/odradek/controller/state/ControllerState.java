@@ -102,7 +102,7 @@ public final class ControllerState {
      */
     public static Command<SortedSet<Integer>> fenceExpired() {
         return (state, now, next) -> {
-            SortedSet<Integer> expired = state.sessions.expired(now);
+            SortedSet<Integer> expired = CorrelatedFailures.toFence(state.view(now, next));
             return BrokerLife.fence(
                     state.view(now, next), expired, expired, sessions -> expired.forEach(sessions::putOut));
         };
@@ -196,6 +196,11 @@ public final class ControllerState {
         return (state, now, next) -> BrokerLife.electMissingLeaders(state.view(now, next), true);
     }
 
+    /** Acts on the replica reports that heartbeats have brought. */
+    public static Command<Boolean> recoverReplicas() {
+        return (state, now, next) -> ReplicaRecovery.decide(state.view(now, next));
+    }
+
     /** The rest of what {@code decision} began, to be decided once it is accepted. */
     public static <R> @Nullable Command<R> rest(Decision<R> decision) {
         Decision.@Nullable Rest<R> rest = decision.rest();
@@ -214,6 +219,11 @@ public final class ControllerState {
         return sessions.electionsDue() && !index.leaderless().isEmpty();
     }
 
+    /** {@link #recoverReplicas} may have something to do. */
+    public boolean recoveryDue(long nowMs) {
+        return sessions.reported().isDue(nowMs);
+    }
+
     /** Stream {@code stream} of {@code brokerId} ended; says whether that leaves it without one. */
     public boolean streamEnded(int brokerId, long stream) {
         return sessions.detach(brokerId, stream);
@@ -228,7 +238,7 @@ public final class ControllerState {
 
     /** {@link #fenceExpired} has something to do. */
     public boolean hasExpired(long nowMs) {
-        return !sessions.expired(nowMs).isEmpty();
+        return !CorrelatedFailures.toFence(view(nowMs, image.offset() + 1)).isEmpty();
     }
 
     /** Every broker in service has replayed metadata up to {@code offset}. */

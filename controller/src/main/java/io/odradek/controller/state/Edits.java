@@ -32,7 +32,7 @@ final class Edits {
     PartitionEdit of(TopicPartition tp) {
         Rules of = rules.computeIfAbsent(tp.topicId(), this::rulesOf);
         PartitionImage partition = BrokerLife.partition(view, tp);
-        return new PartitionEdit(tp.topicId(), partition, of.minInsyncReplicas(), activity)
+        return new PartitionEdit(view, tp.topicId(), partition, of.minInsyncReplicas(), activity)
                 .uncleanAllowed(of.uncleanAllowed() && !awaitsFirstLeader(partition));
     }
 

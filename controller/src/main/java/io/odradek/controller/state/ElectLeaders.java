@@ -79,7 +79,7 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
                             .formatted(target.topic(), i, partition.leader()));
         }
         int minIsr = view.configs().minInsyncReplicas(target.topic());
-        PartitionEdit edit = new PartitionEdit(topic.get().id(), partition, minIsr, view::isActive);
+        PartitionEdit edit = new PartitionEdit(view, topic.get().id(), partition, minIsr, view::isActive);
         return (unclean ? edit.electUncleanly(view::firstDirectory) : edit.election(PartitionEdit.Election.PREFERRED))
                 .record()
                 .orElseThrow(() -> unavailable(target, partition));

@@ -40,7 +40,7 @@ final class EligibleLeaders {
             boolean uncleanNow = !before.uncleanElection(topic.name()) && now.uncleanElection(topic.name());
             if (minIsrChanged || uncleanNow) {
                 PartitionImage partition = topic.partitions().get(tp.partition());
-                new PartitionEdit(tp.topicId(), partition, now.minInsyncReplicas(topic.name()), view::isActive)
+                new PartitionEdit(view, tp.topicId(), partition, now.minInsyncReplicas(topic.name()), view::isActive)
                         .uncleanAllowed(now.uncleanElection(topic.name()))
                         .record()
                         .ifPresent(records::add);

@@ -2,6 +2,7 @@ package io.odradek.controller.state;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.Records;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param servedOffset all others durably remember to have served as of this metadata offset; 0 when
  *     there is nothing new
  * @param cordonedLogDirs those that take no new replicas
+ * @param replicaReports null from a release that sends none
  */
 public record Heartbeat(
         int brokerId,
@@ -30,7 +32,8 @@ public record Heartbeat(
         boolean wantShutdown,
         List<UUID> offlineLogDirs,
         long servedOffset,
-        Set<UUID> cordonedLogDirs) {
+        Set<UUID> cordonedLogDirs,
+        @Nullable List<ReplicaReport> replicaReports) {
 
     /** A broker whose directories remember nothing new and are open to all. */
     public Heartbeat(
@@ -41,7 +44,7 @@ public record Heartbeat(
             boolean wantFence,
             boolean wantShutdown,
             List<UUID> offlineLogDirs) {
-        this(brokerId, stream, brokerEpoch, metadataOffset, wantFence, wantShutdown, offlineLogDirs, 0, Set.of());
+        this(brokerId, stream, brokerEpoch, metadataOffset, wantFence, wantShutdown, offlineLogDirs, 0, Set.of(), null);
     }
 
     public record Reply(ApiError error, boolean fenced, boolean shouldShutDown) {
@@ -63,6 +66,11 @@ public record Heartbeat(
             return Decision.reply(new Reply(over, true, false));
         }
         view.sessions().cordon(brokerId, cordonedLogDirs);
+        if (replicaReports != null) {
+            view.sessions().reported().receive(brokerId, brokerEpoch, replicaReports, view.nowMs());
+        } else if (view.sessions().reported().markWithoutReports(brokerId) && !broker.fenced()) {
+            view.sessions().electionsDue(true);
+        }
         boolean noDisk = !broker.logDirs().isEmpty() && offlineLogDirs.containsAll(broker.logDirs());
         Set<UUID> lost = new HashSet<>(offlineLogDirs);
         lost.retainAll(broker.logDirs());

@@ -4,11 +4,13 @@ import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import static io.odradek.controller.image.Uuids.toProto;
 
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.Records;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,8 @@ import java.util.function.IntFunction;
  * known leader may lead again, for nobody has more, unless its disk is known to be an older one;
  * anyone else only by an unclean election.
  *
+ * <p>Eligibility is what metadata knows. Whether the replica's files still hold those records is decided by {@link LogComparison}.
+ *
  * <p>What counts is a directory and what it has acknowledged. A replica whose directory is away
  * stays eligible, for the directory may come back, and cannot be elected before it does.
  */
@@ -41,6 +45,7 @@ final class PartitionEdit {
         UNCLEAN
     }
 
+    private final View view;
     private final UUID topicId;
     private final PartitionImage old;
     private final int minInsyncReplicas;
@@ -54,6 +59,8 @@ final class PartitionEdit {
     private Election election = Election.KEEP;
     private boolean uncleanAllowed;
     private boolean recovering;
+    private boolean unclean;
+    private boolean bumpLeaderEpoch;
 
     /** Where replicas are from now on, if not where they were. */
     private final Map<Integer, UUID> assignments = new HashMap<>();
@@ -63,7 +70,8 @@ final class PartitionEdit {
     /**
      * @param activity who may lead, as it is once this decision is taken
      */
-    PartitionEdit(UUID topicId, PartitionImage old, int minInsyncReplicas, Activity activity) {
+    PartitionEdit(View view, UUID topicId, PartitionImage old, int minInsyncReplicas, Activity activity) {
+        this.view = view;
         this.topicId = topicId;
         this.old = old;
         this.minInsyncReplicas = minInsyncReplicas;
@@ -150,6 +158,11 @@ final class PartitionEdit {
         return this;
     }
 
+    PartitionEdit bumpLeaderEpoch() {
+        bumpLeaderEpoch = true;
+        return this;
+    }
+
     PartitionEdit recovered() {
         recovering = false;
         return this;
@@ -170,14 +183,9 @@ final class PartitionEdit {
     Optional<MetadataRecord> record() {
         List<Integer> inSync = trustedAndActive(isr);
         int leader = elect(inSync);
-        boolean unclean = false;
         if (leader == NO_LEADER) {
             inSync = List.of();
-            leader = firstActive(eligible(List.of()));
-            if (leader == NO_LEADER) {
-                leader = lastResort();
-                unclean = leader != NO_LEADER;
-            }
+            leader = electWithoutIsr();
             if (leader != NO_LEADER) {
                 inSync = List.of(leader);
             }
@@ -260,15 +268,70 @@ final class PartitionEdit {
         return NO_LEADER;
     }
 
-    private int lastResort() {
-        if (eligible(List.of()).isEmpty()) {
-            int leader = firstActive(lastKnown(NO_LEADER));
-            if (leader != NO_LEADER) {
-                return leader;
+    private int electWithoutIsr() {
+        List<Integer> eligible = eligible(List.of());
+        List<Integer> candidates = eligible.isEmpty() ? lastKnown(NO_LEADER) : eligible;
+        LogComparison logs = compareLogs(candidates);
+        int leader =
+                firstActive(candidates.stream().filter(id -> !sendsReports(id)).toList());
+        if (leader == NO_LEADER) {
+            leader = logs.cleanLeader();
+        }
+        if (leader != NO_LEADER) {
+            unclean = eligible.isEmpty();
+            return leader;
+        }
+        leader = logs.bestRemainingLeader();
+        if (leader == NO_LEADER && (election == Election.UNCLEAN || (uncleanAllowed && !awaitsReports(logs)))) {
+            leader = uncleanLeader(logs);
+        }
+        unclean = leader != NO_LEADER;
+        return leader;
+    }
+
+    private LogComparison compareLogs(List<Integer> candidates) {
+        Map<Integer, ReplicaReport> reports = new LinkedHashMap<>();
+        long firstMs = view.nowMs();
+        // Logs stand still only in an epoch without a leader.
+        if (old.leader() == NO_LEADER) {
+            for (var entry : view.sessions()
+                    .reported()
+                    .current(view.image(), topicId, old)
+                    .entrySet()) {
+                if (replicas.contains(entry.getKey())
+                        && active(entry.getKey())
+                        && !distrusted.contains(entry.getKey())) {
+                    reports.put(entry.getKey(), entry.getValue().report());
+                    firstMs = Math.min(firstMs, entry.getValue().atMs());
+                }
             }
         }
-        if (!uncleanAllowed && election != Election.UNCLEAN) {
-            return NO_LEADER;
+        boolean waited = election == Election.UNCLEAN || view.nowMs() - firstMs >= LogComparison.WAIT_MS;
+        return new LogComparison(replicas, candidates, reports, waited);
+    }
+
+    private boolean sendsReports(int brokerId) {
+        return view.sessions().reported().sendsReports(brokerId);
+    }
+
+    private boolean awaitsReports(LogComparison logs) {
+        return logs.isWaiting()
+                || (!logs.waited()
+                        && replicas.stream()
+                                .anyMatch(id -> active(id)
+                                        && sendsReports(id)
+                                        && !logs.reports().containsKey(id)));
+    }
+
+    private int uncleanLeader(LogComparison logs) {
+        int best = firstActive(logs.candidates().stream()
+                .filter(id -> !logs.reports().containsKey(id))
+                .toList());
+        if (best == NO_LEADER) {
+            best = logs.longestReadable();
+        }
+        if (best != NO_LEADER) {
+            return best;
         }
         // Whoever is only being added has the least.
         int leader =
@@ -315,7 +378,7 @@ final class PartitionEdit {
             change.setRemovingReplicas(Records.ints(removing));
         }
         // What a leader knows of a replica that left must not count if it ever comes back.
-        if (leader == old.leader() && !replicas.containsAll(old.replicas())) {
+        if (leader == old.leader() && (bumpLeaderEpoch || !replicas.containsAll(old.replicas()))) {
             change.setLeaderEpochBump(true);
         }
         // Its log was closed for a moment: whoever follows it has to begin anew.
@@ -331,7 +394,7 @@ final class PartitionEdit {
         if (!lastKnown.equals(old.lastKnownElr())) {
             change.setLastKnownElr(Records.ints(lastKnown));
         }
-        if (recovering != old.recovering()) {
+        if (unclean || recovering != old.recovering()) {
             change.setLeaderRecoveryState(recovering ? 1 : 0);
         }
         List<UUID> directories = directories();

@@ -6,6 +6,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,16 @@ public record Registration(
         if (known != null && known.incarnationId().equals(incarnationId) && same(known)) {
             return attached(view, List.of(), known.epoch(), List.of());
         }
+        if (known != null
+                && !known.fenced()
+                && !CorrelatedFailures.doubtfulSuccessors(view, Set.of(brokerId))
+                        .isEmpty()) {
+            // An error that brokers of every release retry.
+            ApiError later = new ApiError(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "Broker %d registers once it is known which other brokers failed with it.".formatted(brokerId));
+            return Decision.reply(new Reply(later, -1, -1, List.of())).andThen(sessions -> sessions.lose(brokerId));
+        }
         Return back = new Return(this, known);
         return BrokerLife.withdraw(
                 view,
@@ -97,8 +108,11 @@ public record Registration(
         long epoch = view.nextOffset();
         SortedMap<UUID, Integer> away = back.away(view);
         List<MetadataRecord> records = new ArrayList<>(withdrawn);
-        records.add(ImageRecords.broker(new BrokerImage(
-                brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, back.served(away))));
+        // An offset from the future is corrupt. Kept, it would make the directory look older at its next start.
+        Map<UUID, Long> servedOffsets = new HashMap<>(back.served(away));
+        servedOffsets.replaceAll((_, offset) -> Math.min(offset, epoch));
+        records.add(ImageRecords.broker(
+                new BrokerImage(brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, servedOffsets)));
         return attached(view, records, epoch, back.warnings(away));
     }
 

@@ -4,6 +4,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,7 @@ public final class Sessions {
     private static final long FORGIVEN_MS = 600_000;
 
     private final Map<Integer, Session> byBroker = new HashMap<>();
+    private final ReportedReplicas reported = new ReportedReplicas();
     private long lookedMs;
     private long awakeSinceMs;
 
@@ -259,8 +261,33 @@ public final class Sessions {
         return expired;
     }
 
+    /** Brokers in service that hold no stream, or that have missed heartbeats. */
+    Set<Integer> unheard(long nowMs) {
+        Set<Integer> unheard = new HashSet<>();
+        byBroker.forEach((id, session) -> {
+            if (!session.out && (!session.isAttached() || 2 * (nowMs - session.heardMs) > session.suspectMs)) {
+                unheard.add(id);
+            }
+        });
+        return unheard;
+    }
+
+    /** Whether a broker has been silent for its suspect timeout, while this controller was able to listen. */
+    boolean isOverdue(int brokerId, long nowMs) {
+        @Nullable Session session = byBroker.get(brokerId);
+        return session == null || isOverdue(session, nowMs);
+    }
+
+    private boolean isOverdue(Session session, long nowMs) {
+        return nowMs - Math.max(session.heardMs, awakeSinceMs) >= session.suspectMs;
+    }
+
+    ReportedReplicas reported() {
+        return reported;
+    }
+
     private boolean isSuspect(Session suspect, long nowMs) {
-        if (nowMs - Math.max(suspect.heardMs, awakeSinceMs) < suspect.suspectMs) {
+        if (!isOverdue(suspect, nowMs)) {
             return false;
         }
         int others = 0;

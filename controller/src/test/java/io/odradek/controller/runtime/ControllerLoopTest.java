@@ -1,6 +1,7 @@
 package io.odradek.controller.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -280,6 +281,10 @@ final class ControllerLoopTest {
         raft.lose(2);
         watch.peerGone(2);
         raft.gain(3);
+        raft.commitAll();
+        assertFalse(broker(2).fenced(), "its only successor may have failed with it");
+        join(1);
+        watch.fenceExpired();
         raft.commitAll();
         assertTrue(broker(2).fenced());
         assertEquals(1, partition("t").leader());

@@ -259,7 +259,7 @@ final class Harness {
         return speak(
                 id,
                 stream -> new Heartbeat(
-                        id, stream, broker(id).epoch(), offset, false, false, List.of(), served, Set.of()));
+                        id, stream, broker(id).epoch(), offset, false, false, List.of(), served, Set.of(), null));
     }
 
     /** Its {@code directories} take no new replicas. */
@@ -267,7 +267,7 @@ final class Harness {
         speak(
                 id,
                 stream -> new Heartbeat(
-                        id, stream, broker(id).epoch(), offset, false, false, List.of(), 0, Set.of(directories)));
+                        id, stream, broker(id).epoch(), offset, false, false, List.of(), 0, Set.of(directories), null));
     }
 
     Heartbeat.Reply heartbeat(int id, boolean wantFence, boolean wantShutdown) {

@@ -247,6 +247,7 @@ final class ReassignmentTest {
         many.runOneBatch(ControllerState.fenceExpired());
         assertTrue(!many.broker(1).fenced() && many.state.hasExpired(many.nowMs));
         many.takeover();
+        many.reattach(2);
         many.state.processGone(1);
         many.run(ControllerState.fenceExpired());
         assertTrue(many.broker(1).fenced());

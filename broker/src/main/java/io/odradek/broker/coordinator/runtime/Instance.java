@@ -111,6 +111,7 @@ final class Instance<S extends ReplicatedState> {
             @Override
             public void failed(String why) {
                 phase = new Phase.Broken<>();
+                partition.verify(loading.offset());
                 loadLater(why);
             }
         });

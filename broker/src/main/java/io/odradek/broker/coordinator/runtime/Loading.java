@@ -85,6 +85,11 @@ final class Loading<S extends ReplicatedState> {
         return bytes == 0;
     }
 
+    /** The offset to read next. */
+    long offset() {
+        return offset;
+    }
+
     void cancel() {
         cancelled = true;
     }

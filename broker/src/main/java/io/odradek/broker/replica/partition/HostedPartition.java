@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
      * @param leaderships who keeps state in partitions, by topic
      * @param transactions asked before a transaction's first records are taken
      * @param progressed told when log or disk have come further, for the leader to hear
+     * @param verify checks and repairs the segment of an offset
      */
     public record Shared(
             Newcomers newcomers,
@@ -47,7 +49,10 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
             Map<String, LeadershipListener> leaderships,
             IsrRequests isr,
             TransactionCheck transactions,
-            Consumer<PartitionKey> progressed) {}
+            Consumer<PartitionKey> progressed,
+            TruncationGuard truncations,
+            DamageListener damage,
+            ObjLongConsumer<PartitionAccess> verify) {}
 
     private final ShardTools shard;
     private final Upkeep upkeep;
@@ -92,7 +97,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         this.log = log;
         this.replica = new PartitionReplica(shard.rules(), shard.brokers(), new LogView(log), watermark);
         this.access = new PartitionAccess(key, topic, replica, log);
-        log.whenUnusable(e -> shard.disk().unusable(access, e));
+        log.whenUnusable(this::unusable);
         this.traffic = shared.traffic().enter(topic);
         this.acks = new Acks(replica, log, shard.durability());
         this.tail = new HotTail(shared.recentWrites());
@@ -110,7 +115,20 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         this.commits = new GroupCommit(this, access, upkeep, shard.disk(), this::flushed);
         this.compaction = new PartitionCleaning(access, shard.loop(), shard.disk(), this::flush, this::compacted);
         this.transactions = new PartitionTransactions(access, shard.loop(), shared.transactions());
-        this.leadership = new OwnLeadership(access, shared.leaderships(), this::appendOwn, this::dropOwn, transactions);
+        this.leadership = new OwnLeadership(
+                access,
+                shared.leaderships(),
+                this::appendOwn,
+                this::dropOwn,
+                transactions,
+                offset -> shared.verify().accept(access, offset));
+    }
+
+    private void unusable(LogException cause) {
+        shard.disk().unusable(access, cause);
+        if (cause.category() == LogException.Category.CORRUPT) {
+            shared.damage().unreadable(access);
+        }
     }
 
     /** The replica and its log, for who needs no more of it. */
@@ -523,21 +541,39 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     }
 
     /**
-     * The leader says that the logs part. Returns false when nothing was cut, nor will be: where
+     * The leader says that the logs part. Returns false when nothing can be cut now: where
      * the disk must know something first, the leader is to be asked again once it does.
      */
     public boolean truncate(EpochEnd leaderEnd) throws LogException {
         long before = log.logEndOffset();
         long target = replica.truncationTarget(leaderEnd);
+        TruncationGuard.Verdict verdict = shared.truncations().judge(this, leaderEnd, target);
+        if (verdict == TruncationGuard.Verdict.REFUSE) {
+            shared.damage().leaderLacksCommitted(access, leaderEnd.endOffset());
+        }
+        if (verdict != TruncationGuard.Verdict.TRUNCATE) {
+            return false;
+        }
         if (!log.isReadyToTruncate(target)) {
             flush();
             return true;
         }
         log.truncateTo(target);
+        shared.truncations().forget(this);
         flush();
         ReplicaReports.truncation(access, before, replica.truncated());
         settle();
         return log.logEndOffset() < before;
+    }
+
+    /** This replica is in the ISR, which settles any doubt about its log. */
+    public void confirm() {
+        try {
+            log.integrity().confirm();
+            flush();
+        } catch (LogException e) {
+            shard.disk().logFailed(access, e);
+        }
     }
 
     /** Nothing this log has is of use to the leader's. */
@@ -641,6 +677,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         roleEnded();
         watches.releaseAll();
         delay.close();
+        shared.truncations().forget(this);
         compaction.stopSoon();
         commits.whenIdle(() -> compaction.stop(then));
     }

@@ -42,6 +42,9 @@ public interface LedPartition {
      */
     AppendOutcome append(ByteBuffer batch, int bytesMax) throws LogException;
 
+    /** Has the segment of {@code offset} verified, and repaired from another replica if it is corrupt. */
+    void verify(long offset);
+
     /** Lets the log start at {@code offset}, which is committed. */
     void dropBefore(long offset);
 

@@ -27,6 +27,7 @@ final class OwnLeadership {
     private final Map<String, LeadershipListener> listeners;
     private final Appender appender;
     private final LongConsumer dropper;
+    private final LongConsumer verifier;
     private final PartitionTransactions transactions;
     private @Nullable Term term;
     private long toldCommitted;
@@ -40,7 +41,9 @@ final class OwnLeadership {
             Map<String, LeadershipListener> listeners,
             Appender appender,
             LongConsumer dropper,
-            PartitionTransactions transactions) {
+            PartitionTransactions transactions,
+            LongConsumer verifier) {
+        this.verifier = verifier;
         this.partition = partition;
         this.listeners = listeners;
         this.appender = appender;
@@ -51,7 +54,8 @@ final class OwnLeadership {
     void begins() {
         @Nullable LeadershipListener listener = listeners.get(partition.topic());
         if (listener != null) {
-            Term begun = new Term(partition, partition.replica().leaderEpoch(), appender, dropper, transactions);
+            Term begun =
+                    new Term(partition, partition.replica().leaderEpoch(), appender, dropper, verifier, transactions);
             term = begun;
             toldCommitted = partition.replica().highWatermark();
             listener.begins(begun);
@@ -101,6 +105,7 @@ final class OwnLeadership {
             int leaderEpoch,
             Appender appender,
             LongConsumer dropper,
+            LongConsumer verifier,
             PartitionTransactions transactions)
             implements LedPartition {
 
@@ -147,6 +152,11 @@ final class OwnLeadership {
         @Override
         public void dropBefore(long offset) {
             dropper.accept(offset);
+        }
+
+        @Override
+        public void verify(long offset) {
+            verifier.accept(offset);
         }
 
         @Override

@@ -163,16 +163,14 @@ public final class ShardDisk {
     }
 
     void delete(PartitionAccess partition, SegmentDeletion deletion) {
-        if (!deletion.isEmpty()) {
-            deletions.execute(() -> {
-                try {
-                    deletion.run();
-                } catch (IOException e) {
-                    LOG.warn("Old segments could not be deleted; the next start does.", e);
-                    failed(partition, e);
-                }
-            });
-        }
+        deletions.execute(() -> {
+            try {
+                deletion.run();
+            } catch (IOException e) {
+                LOG.warn("Old segments could not be deleted; the next start does.", e);
+                failed(partition, e);
+            }
+        });
     }
 
     /** A disk that failed once is not trusted again: only recovery at a start may use it. */

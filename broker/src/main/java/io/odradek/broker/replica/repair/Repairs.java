@@ -1,6 +1,8 @@
 package io.odradek.broker.replica.repair;
 
 import io.odradek.broker.net.PeerTransport;
+import io.odradek.broker.replica.partition.DamageListener;
+import io.odradek.broker.replica.partition.IntegrityStats;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -35,10 +37,15 @@ public final class Repairs {
     private final ShardTools shard;
     private final String listener;
     private final PeerTransport peers;
+    private final DamageListener escalation;
+    private final IntegrityStats stats;
     private final Map<PartitionKey, Repair> running = new HashMap<>();
     private final Map<PartitionKey, Long> notBefore = new HashMap<>();
 
-    public Repairs(ShardTools shard, String listener, PeerTransport peers) {
+    public Repairs(
+            ShardTools shard, String listener, PeerTransport peers, DamageListener escalation, IntegrityStats stats) {
+        this.escalation = escalation;
+        this.stats = stats;
         this.shard = shard;
         this.listener = listener;
         this.peers = peers;
@@ -54,7 +61,10 @@ public final class Repairs {
         notBefore.remove(key);
         @Nullable HeldSegment held;
         try {
-            held = partition.log().hold(offset, partition.replica().highWatermark());
+            long committed = partition.replica().highWatermark();
+            // A leader's followers cannot fetch past a corrupt batch, so it would never be committed.
+            boolean uncommitted = partition.replica().isLeader() && offset >= committed;
+            held = partition.log().hold(offset, uncommitted ? partition.log().logEndOffset() : committed);
         } catch (LogException e) {
             shard.disk().logFailed(partition, e);
             return;
@@ -78,11 +88,18 @@ public final class Repairs {
         private final ArrayDeque<BrokerImage> helpers = new ArrayDeque<>();
         private @Nullable SegmentDamage damage;
         private ByteBuffer given = ByteBuffer.allocate(0);
+        private final long committed;
+        private final int leaderEpoch;
         private boolean said;
+
+        /** Whether another replica has valid batches there that do not fit into this file. */
+        private boolean differs;
 
         Repair(PartitionAccess partition, HeldSegment held) {
             this.partition = partition;
             this.held = held;
+            this.committed = partition.replica().highWatermark();
+            this.leaderEpoch = partition.replica().leaderEpoch();
         }
 
         /** Reads the segment. */
@@ -103,6 +120,15 @@ public final class Repairs {
                 end();
                 return;
             }
+            if (found.offset() >= committed) {
+                // In a later epoch it may be a truncation instead.
+                if (partition.replica().leaderEpoch() == leaderEpoch) {
+                    escalate(found);
+                } else {
+                    end();
+                }
+                return;
+            }
             if (damage != null && found.position() <= damage.position()) {
                 failed("the disk does not keep what is written to it");
                 return;
@@ -110,6 +136,7 @@ public final class Repairs {
             damage = found;
             if (!said) {
                 said = true;
+                stats.detected().increment();
                 LOG.warn(
                         "Partition {}-{}: {} is not what was written there. Nobody is sent it; asking other replicas for it.",
                         partition.topic(),
@@ -144,6 +171,10 @@ public final class Repairs {
         private void next() {
             @Nullable BrokerImage helper = helpers.poll();
             @Nullable SegmentDamage at = damage;
+            if (helper == null && at != null && differs) {
+                escalate(at);
+                return;
+            }
             if (helper == null || at == null) {
                 failed("no other replica could give it");
                 return;
@@ -188,6 +219,7 @@ public final class Repairs {
         private void mended(BrokerImage helper, SegmentDamage at, HeldSegment.Mending mending) {
             switch (mending) {
                 case HeldSegment.Mending.Done(int bytes) -> {
+                    stats.repaired().increment();
                     LOG.warn(
                             "Partition {}-{}: repaired {} with {} bytes of broker {}. Look after that disk.",
                             partition.topic(),
@@ -197,9 +229,26 @@ public final class Repairs {
                             helper.id());
                     look();
                 }
-                case HeldSegment.Mending.NeedsMore(long from) -> ask(helper, at, from);
-                case HeldSegment.Mending.Differs() -> next();
+                case HeldSegment.Mending.NeedsMore(long from) -> {
+                    differs |= given.limit() > BYTES_MAX;
+                    ask(helper, at, from);
+                }
+                case HeldSegment.Mending.Differs() -> {
+                    differs = true;
+                    next();
+                }
             }
+        }
+
+        /** Replicas compact independently, so their segments may differ: the whole log has to be copied. */
+        private void escalate(SegmentDamage at) {
+            LOG.warn(
+                    "Cannot repair {} of {} in place; this replica leaves the ISR if another can lead",
+                    at,
+                    partition.name());
+            escalation.beyondRepair(partition, at + " is corrupt");
+            notBefore.put(partition.key(), shard.now() + PAUSE_NANOS);
+            end();
         }
 
         private void failed(@Nullable String why) {

@@ -24,6 +24,7 @@ public final class PartitionReplica {
     private int leader = PartitionImage.NO_LEADER;
     private long highWatermark;
     private boolean inSync;
+    private int uncleanLeaderEpoch;
     private @Nullable LeaderReplica leading;
 
     /**
@@ -65,6 +66,9 @@ public final class PartitionReplica {
         leaderEpoch = image.leaderEpoch();
         partitionEpoch = image.partitionEpoch();
         leader = image.leader();
+        // Snapshots of releases 1 and 2 have only the recovery state.
+        uncleanLeaderEpoch =
+                image.recovering() && image.uncleanLeaderEpoch() == 0 ? leaderEpoch : image.uncleanLeaderEpoch();
         leading = null;
         if (leader == rules.brokerId()) {
             leading = new LeaderReplica(rules, brokers, image, minIsr, highWatermark, log, now);
@@ -330,6 +334,19 @@ public final class PartitionReplica {
         }
         highWatermark = Math.max(highWatermark, withinLog(offset));
         return true;
+    }
+
+    /** Whether there was an unclean election after this log's last record was written. */
+    public boolean predatesUncleanElection() {
+        return uncleanLeaderEpoch > Math.max(0, log.latestEpoch());
+    }
+
+    /**
+     * Whether a leader whose log diverges at {@code end} lacks committed records of this one. The truncation target alone does
+     * not tell: it is lower where compaction has removed a whole epoch from the leader's log.
+     */
+    public boolean leaderLacksCommitted(EpochEnd end) {
+        return Math.max(end.endOffset(), log.logStartOffset()) < highWatermark;
     }
 
     /** Where to cut, for a leader that says the logs part at {@code end}. */

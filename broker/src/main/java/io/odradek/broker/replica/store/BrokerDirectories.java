@@ -44,7 +44,10 @@ public final class BrokerDirectories {
     }
 
     private static boolean mayLackRecords(LogDirectory directory, Durability durability) {
-        return directory.isBlank() || (durability == Durability.PAGE_CACHE && !directory.wasCleanShutdown());
+        // Releases 1 and 2 did not record their policy; it was most likely the present one.
+        return directory.isBlank()
+                || directory.mayLackUnflushed()
+                || (durability == Durability.PAGE_CACHE && !directory.wasCleanShutdown());
     }
 
     /** The ids of those that the start could use. */

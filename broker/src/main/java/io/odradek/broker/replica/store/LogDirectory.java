@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.rules.Durability;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
@@ -29,12 +30,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
+    private static final String PAGE_CACHE_MARKER = ".page-cache";
 
     private final Disk disk;
     private final Path path;
     private final UUID id;
     private final AtomicBoolean offline = new AtomicBoolean();
     private final boolean clean;
+    private final boolean usedPageCache;
     private final long servedOffset;
     private final boolean blank;
     private final Map<Partition, FolderScan.Found> found;
@@ -69,6 +72,7 @@ public final class LogDirectory {
         this.recoveryPoints = read(recoveryFile);
         this.logStarts = read(logStartFile);
         this.cleaned = read(cleanedFile);
+        this.usedPageCache = disk.exists(path.resolve(PAGE_CACHE_MARKER));
         this.clean = CleanShutdownMarker.take(disk, path);
         this.servedOffset = ServedOffset.read(disk, path);
         this.blank = found.isEmpty() && watermarks.isEmpty() && !clean;
@@ -197,7 +201,27 @@ public final class LogDirectory {
 
     /** What is known of a partition before its log is opened. */
     OpenInfo openInfo(Partition at) {
-        return new OpenInfo(clean, recoveryPoint(at), logStart(at), cleaned.getOrDefault(at, 0L));
+        return new OpenInfo(
+                clean, recoveryPoint(at), logStart(at), cleaned.getOrDefault(at, 0L), durableOffset(at), true);
+    }
+
+    /** The high watermark, where the flush policy guarantees that the records below it were fsynced. */
+    long durableOffset(Partition at) {
+        return mayLackUnflushed() ? 0 : watermark(at);
+    }
+
+    /** Whether the previous process acknowledged records from the page cache, and crashed. */
+    boolean mayLackUnflushed() {
+        return usedPageCache && !clean;
+    }
+
+    /** Records the flush policy for the next start; durable with the directory's next fsync. Thread-safe; blocks. */
+    void markFlushPolicy(Durability durability) throws IOException {
+        if (durability == Durability.PAGE_CACHE) {
+            disk.open(path.resolve(PAGE_CACHE_MARKER), Disk.Mode.CREATE).close();
+        } else if (usedPageCache) {
+            disk.delete(path.resolve(PAGE_CACHE_MARKER));
+        }
     }
 
     long logStart(Partition at) {
@@ -209,6 +233,8 @@ public final class LogDirectory {
         recoveryPoints.put(at, checkpoint.recoveryPoint());
         if (checkpoint.logStartOffset() > 0) {
             logStarts.put(at, checkpoint.logStartOffset());
+        } else {
+            logStarts.remove(at);
         }
         if (checkpoint.cleanedTo() > 0) {
             cleaned.put(at, checkpoint.cleanedTo());
@@ -250,10 +276,10 @@ public final class LogDirectory {
             @Override
             public void run() throws IOException {
                 // Starts first: what lies below one may be deleted once it is written.
-                logStartFile.write(logStarts);
-                recoveryFile.write(recoveryPoints);
-                watermarkFile.write(watermarks);
-                cleanedFile.write(cleaned);
+                logStartFile.writeWithChecksum(logStarts);
+                recoveryFile.writeWithChecksum(recoveryPoints);
+                watermarkFile.writeWithChecksum(watermarks);
+                cleanedFile.writeWithChecksum(cleaned);
             }
 
             @Override

@@ -122,6 +122,13 @@ public final class LogStore {
         }
     }
 
+    /** Deletes quarantined records that have expired, or whose disk needs the space. */
+    public void purgeQuarantine(long retentionMs) {
+        directories.all().stream()
+                .filter(LogDirectory::isOnline)
+                .forEach(directory -> deletions.execute(() -> partitions.purgeQuarantine(directory, retentionMs)));
+    }
+
     /** Sets aside what no metadata explains; nothing of it is deleted. */
     public void setStraysAside(ClusterImage image, int brokerId) {
         strays.setAside(image, brokerId);
@@ -143,7 +150,7 @@ public final class LogStore {
         open(key, topic, config, asked, false, done);
     }
 
-    /** Opens an empty log; what there was is set aside. */
+    /** Opens an empty log; what there was is quarantined. */
     public void openAnew(PartitionKey key, String topic, LogConfig config, Opening asked, Consumer<OpenedLog> done) {
         open(key, topic, config, asked, true, done);
     }
@@ -166,7 +173,7 @@ public final class LogStore {
             switch (homes.find(at, asked.assigned, asked.fresh)) {
                 case Homes.Home.In(LogDirectory home) -> {
                     reports.isIn(key, home.id(), asked.assigned);
-                    open(home, at, key.topicId(), config, anew, done);
+                    open(home, at, key.topicId(), config, anew, asked.fresh && !anew, done);
                 }
                 case Homes.Home.Offline(UUID id) -> {
                     reports.isIn(key, id, asked.assigned);
@@ -191,6 +198,7 @@ public final class LogStore {
             UUID topicId,
             LogConfig config,
             boolean anew,
+            boolean fresh,
             Consumer<OpenedLog> done) {
         @Nullable OpenedLog ready = recovered.take(at, topicId);
         if (ready != null) {
@@ -205,24 +213,30 @@ public final class LogStore {
             control.execute(() -> openDone(at));
         };
         openings.execute(() -> {
-            if (anew) {
-                partitions.setDamagedAside(directory, at, topicId);
-            }
-            if (partitions.holds(directory, at, topicId)) {
+            @Nullable LogException stuck = anew ? partitions.quarantine(directory, at) : null;
+            if (stuck != null) {
+                end.accept(new OpenedLog.Failed(stuck));
+            } else if (partitions.holds(directory, at, topicId)) {
                 end.accept(partitions.open(directory, at, topicId, config, info, watermark));
             } else {
-                control.execute(() -> create(directory, at, topicId, config, end));
+                OpenInfo empty = fresh ? OpenInfo.UNKNOWN : OpenInfo.lost(info.durableOffset());
+                control.execute(() -> create(directory, at, topicId, config, empty, end));
             }
         });
     }
 
     /** Begins a log, of which nothing may be known from another partition of its name. */
-    private void create(LogDirectory directory, Partition at, UUID topicId, LogConfig config, Consumer<OpenedLog> end) {
+    private void create(
+            LogDirectory directory,
+            Partition at,
+            UUID topicId,
+            LogConfig config,
+            OpenInfo info,
+            Consumer<OpenedLog> end) {
         checkpoints.forget(
                 directory,
                 at,
-                () -> openings.execute(
-                        () -> end.accept(partitions.open(directory, at, topicId, config, OpenInfo.UNKNOWN, 0))),
+                () -> openings.execute(() -> end.accept(partitions.open(directory, at, topicId, config, info, 0))),
                 e -> {
                     directories.check(directory, e);
                     end.accept(new OpenedLog.Failed(PartitionDirectories.cannotOpen(directory.path(), e)));

@@ -7,7 +7,11 @@ import io.odradek.log.partition.PartitionLog;
 public sealed interface OpenedLog {
     record Ready(PartitionLog log, long highWatermark) implements OpenedLog {}
 
-    record Failed(LogException cause) implements OpenedLog {}
+    record Failed(LogException cause, long highWatermark) implements OpenedLog {
+        Failed(LogException cause) {
+            this(cause, 0);
+        }
+    }
 
     /** It is in a directory that does not work. */
     record Offline() implements OpenedLog {}

@@ -10,6 +10,7 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.PartitionMetadata;
+import io.odradek.log.partition.Quarantine;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PartitionDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionDirectories.class);
+    private static final long QUARANTINE_FREE_BYTES_MIN = 1L << 30;
 
     private final Disk disk;
     private final LogDirectories directories;
@@ -79,7 +81,7 @@ final class PartitionDirectories {
             return new OpenedLog.Ready(opened, watermark);
         } catch (IOException e) {
             directories.check(directory, e);
-            return new OpenedLog.Failed(e instanceof LogException known ? known : cannotOpen(path, e));
+            return new OpenedLog.Failed(e instanceof LogException known ? known : cannotOpen(path, e), watermark);
         }
     }
 
@@ -108,21 +110,27 @@ final class PartitionDirectories {
         }
     }
 
-    /** Sets aside a log that cannot be used, in place of what was set aside of it before. */
-    void setDamagedAside(LogDirectory directory, Partition at, UUID topicId) {
+    /** Moves a damaged log into the quarantine; returns why it could not, or null. */
+    @Nullable
+    LogException quarantine(LogDirectory directory, Partition at) {
         Path path = directory.of(at);
-        Path older = ReplicaFolder.aside(path, Uuids.toString(topicId), ReplicaFolder.STRAY, 1);
         try {
-            if (disk.exists(older)) {
-                remove(directory, older);
+            if (disk.exists(path)) {
+                LOG.warn("Quarantined {} as {}", path, Quarantine.moveLog(disk, path, clock.wallClockMs()));
             }
+            return null;
         } catch (IOException e) {
-            LOG.warn("Cannot look for {}.", older, e);
             directories.check(directory, e);
+            return cannotOpen(path, e);
         }
-        @Nullable Path aside = moveAway(directory, path, topicId, ReplicaFolder.STRAY);
-        if (aside != null) {
-            LOG.warn("The damaged {} is now {}; delete it when nobody needs it.", path, aside);
+    }
+
+    void purgeQuarantine(LogDirectory directory, long retentionMs) {
+        try {
+            Quarantine.purge(disk, directory.path(), clock.wallClockMs() - retentionMs, QUARANTINE_FREE_BYTES_MIN);
+        } catch (IOException e) {
+            LOG.warn("Failed to purge the quarantine of {}: {}", directory, LogException.reason(e));
+            directories.check(directory, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.store;
 
 import io.odradek.broker.metadata.DirectoryMemory;
+import io.odradek.broker.replica.rules.Durability;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
@@ -19,9 +20,11 @@ public final class ServedOffsets implements DirectoryMemory {
     private final LogDirectories directories;
     private final Shard control;
     private final Executor io;
+    private final Durability durability;
     private boolean outdated;
 
-    public ServedOffsets(Disk disk, LogDirectories directories, Shard control, Executor io) {
+    public ServedOffsets(Disk disk, LogDirectories directories, Shard control, Executor io, Durability durability) {
+        this.durability = durability;
         this.disk = disk;
         this.directories = directories;
         this.control = control;
@@ -56,6 +59,8 @@ public final class ServedOffsets implements DirectoryMemory {
         boolean all = true;
         for (LogDirectory directory : working) {
             try {
+                // Only now: the registration has reported what the previous policy may have lost.
+                directory.markFlushPolicy(durability);
                 ServedOffset.write(disk, directory.path(), metadataOffset);
             } catch (IOException e) {
                 all = false;

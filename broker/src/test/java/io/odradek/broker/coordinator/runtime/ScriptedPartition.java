@@ -138,4 +138,7 @@ final class ScriptedPartition implements LedPartition {
         }
         return outcome;
     }
+
+    @Override
+    public void verify(long offset) {}
 }

@@ -129,6 +129,11 @@ public final class LogKeys {
             -1,
             "Odradek's own. How often every record is read again, to find and repair what a disk"
                     + " changed; 0 or less for never.");
+    public static final ConfigKey<Long> QUARANTINE_RETENTION_MS = ofLong(
+            "log.quarantine.retention.ms",
+            604_800_000,
+            0,
+            "Odradek's own. How long corrupt replicas, and records truncated after an unclean election, stay in .quarantine of their log directory. They are purged earlier when less than 1 GiB is free.");
     public static final ConfigKey<Long> SCRUB_BYTES_PER_SECOND = ofLong(
             "log.scrub.bytes.per.second",
             10 << 20,
@@ -210,6 +215,7 @@ public final class LogKeys {
             CORDONED,
             FLUSH_POLICY,
             JOURNAL_BYTES,
+            QUARANTINE_RETENTION_MS,
             SCRUB_INTERVAL_MS,
             SCRUB_BYTES_PER_SECOND,
             RECOVERY_THREADS,

@@ -1,0 +1,34 @@
+package io.odradek.broker.metrics;
+
+import io.odradek.broker.replica.partition.IntegrityStats;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+
+/** Damaged replicas and their repair. Thread-safe. */
+public record IntegrityMetrics(IntegrityStats stats) implements MultiCollector {
+    @Override
+    public MetricSnapshots collect() {
+        Families shown = new Families();
+        shown.gauge(
+                "odradek_damaged_replicas",
+                "Replicas that may lack acknowledged records, or refuse to follow their leader",
+                stats.damaged().sum());
+        shown.counter(
+                "odradek_log_corruptions",
+                "Findings of missing or corrupt records",
+                stats.detected().sum());
+        shown.counter(
+                "odradek_log_repairs",
+                "Corrupt ranges repaired in place from another replica",
+                stats.repaired().sum());
+        shown.counter(
+                "odradek_replica_rebuilds",
+                "Corrupt replicas quarantined and copied again",
+                stats.rebuilt().sum());
+        shown.counter(
+                "odradek_quarantined_offsets",
+                "Offsets truncated and quarantined after an unclean election",
+                stats.quarantinedOffsets().sum());
+        return shown.snapshots();
+    }
+}

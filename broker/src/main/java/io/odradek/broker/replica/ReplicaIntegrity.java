@@ -1,0 +1,268 @@
+package io.odradek.broker.replica;
+
+import static io.odradek.controller.image.PartitionImage.NO_LEADER;
+
+import io.odradek.broker.metadata.ReplicaReportQueue;
+import io.odradek.broker.replica.partition.DamageListener;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.IntegrityStats;
+import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.partition.ShardTools;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.controller.image.ReplicaReport;
+import io.odradek.log.partition.LogCondition;
+import io.odradek.log.partition.LogIntegrity;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.shard.Shard;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides what a shard's damaged or unverified replicas may do, and reports them to the controller. Confined to the shard. */
+final class ReplicaIntegrity implements DamageListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaIntegrity.class);
+    private static final int EPOCHS_REPORTED = 8;
+
+    /** What is tracked for each replica. */
+    static final class State {
+        /** The log failed to open, or to be read. */
+        boolean unreadable;
+
+        /** The checkpointed high watermark, until the log is confirmed. */
+        long checkpointedWatermark;
+
+        /** The last leader epoch in which this log led or fetched. Until it ends, the leader may add it to the ISR. */
+        int activeEpoch = -1;
+
+        /** Damage was found after the controller last chose this log; being in the ISR then proves nothing. */
+        boolean foundInUse;
+
+        int refusedEpoch = -1;
+        boolean counted;
+
+        @Nullable
+        ReplicaReport reported;
+    }
+
+    private final ShardTools shard;
+    private final Shard control;
+    private final ReplicaReportQueue reports;
+    private final IntegrityStats stats;
+    private final Function<PartitionKey, @Nullable AssignedPartition> find;
+
+    ReplicaIntegrity(
+            ShardTools shard,
+            Shard control,
+            ReplicaReportQueue reports,
+            IntegrityStats stats,
+            Function<PartitionKey, @Nullable AssignedPartition> find) {
+        this.shard = shard;
+        this.control = control;
+        this.reports = reports;
+        this.stats = stats;
+        this.find = find;
+    }
+
+    /** Returns the high watermark to begin with. */
+    long opened(PartitionKey key, AssignedPartition assigned, PartitionLog log, long watermark) {
+        LogIntegrity integrity = log.integrity();
+        assigned.integrity.unreadable = false;
+        assigned.integrity.foundInUse = false;
+        assigned.integrity.checkpointedWatermark = watermark;
+        if (log.latestEpoch() > assigned.image.leaderEpoch()) {
+            integrity.corrupt("its last batch has leader epoch %d, which has not begun".formatted(log.latestEpoch()));
+            assigned.integrity.unreadable = true;
+        }
+        // A replica that was assigned while this broker was down is missing too, and is no damage.
+        if (integrity.condition().isAtLeast(LogCondition.SUSPECT)
+                && (log.logEndOffset() > 0 || integrity.findings().size() > 1)) {
+            stats.detected().increment();
+            LOG.warn(
+                    "Replica {}-{} may lack acknowledged records, and is compared with the others: {}",
+                    assigned.topic,
+                    key.partition(),
+                    String.join("; ", integrity.findings()));
+        }
+        return Math.min(watermark, integrity.epochsConfirmedTo());
+    }
+
+    void failedToOpen(AssignedPartition assigned, long watermark) {
+        assigned.integrity.checkpointedWatermark = watermark;
+        assigned.integrity.unreadable = true;
+        stats.detected().increment();
+    }
+
+    /** Takes note of the replica's new image; returns whether it may fetch from its leader. */
+    boolean assume(AssignedPartition assigned, HostedPartition hosted) {
+        State state = assigned.integrity;
+        if (assigned.image.leader() == NO_LEADER) {
+            state.foundInUse = false;
+        }
+        if (isInIsr(assigned) && !state.foundInUse && !state.unreadable) {
+            confirm(assigned, hosted);
+        }
+        boolean active = isInIsr(assigned) || !condition(assigned).isAtLeast(LogCondition.CORRUPT);
+        if (active) {
+            state.activeEpoch = assigned.image.leaderEpoch();
+        }
+        return active;
+    }
+
+    private void confirm(AssignedPartition assigned, HostedPartition hosted) {
+        LogIntegrity integrity = hosted.log().integrity();
+        assigned.integrity.checkpointedWatermark = 0;
+        if (integrity.condition().isAtLeast(LogCondition.SUSPECT)
+                && assigned.image.leader() == shard.rules().brokerId()) {
+            LOG.error(
+                    "Leading {} with a damaged log, because no other replica has more: {}",
+                    hosted.access().name(),
+                    String.join("; ", integrity.findings()));
+        }
+        if (integrity.condition() != LogCondition.COMPLETE) {
+            hosted.confirm();
+        }
+    }
+
+    /** Whether to replace the log by a copy of the leader's now: nothing counts on it, and nothing can begin to. */
+    boolean mayRebuild(AssignedPartition assigned) {
+        boolean corrupt =
+                assigned.hosted == null ? assigned.damaged : condition(assigned).isAtLeast(LogCondition.CORRUPT);
+        return corrupt
+                && assigned.image.leader() != NO_LEADER
+                && !isInIsr(assigned)
+                && assigned.integrity.activeEpoch < assigned.image.leaderEpoch();
+    }
+
+    void rebuilding(PartitionKey key, AssignedPartition assigned) {
+        stats.rebuilt().increment();
+        assigned.integrity.unreadable = false;
+        LOG.warn(
+                "Copying {}-{} again from broker {}: this replica is corrupt",
+                assigned.topic,
+                key.partition(),
+                assigned.image.leader());
+    }
+
+    /** Brings the replica's report up to date. */
+    void report(PartitionKey key, AssignedPartition assigned) {
+        State state = assigned.integrity;
+        if (assigned.gone != null || (assigned.hosted == null && !state.unreadable)) {
+            publish(key, state, null, false);
+            return;
+        }
+        int epoch = assigned.image.leaderEpoch();
+        LogCondition condition = condition(assigned);
+        boolean refuses = state.refusedEpoch == epoch;
+        boolean mustLeave =
+                condition.isAtLeast(LogCondition.CORRUPT) && (isInIsr(assigned) || state.activeEpoch == epoch);
+        boolean due = assigned.image.leader() == NO_LEADER || mustLeave || refuses;
+        publish(
+                key,
+                state,
+                due ? describe(key, assigned, refuses) : null,
+                refuses || condition.isAtLeast(LogCondition.SUSPECT));
+    }
+
+    private void publish(PartitionKey key, State state, @Nullable ReplicaReport report, boolean damaged) {
+        if (damaged != state.counted) {
+            state.counted = damaged;
+            stats.damaged().add(damaged ? 1 : -1);
+        }
+        if (!Objects.equals(report, state.reported)) {
+            state.reported = report;
+            control.execute(
+                    report == null ? () -> reports.remove(key.topicId(), key.partition()) : () -> reports.put(report));
+        }
+    }
+
+    private static ReplicaReport describe(PartitionKey key, AssignedPartition assigned, boolean refuses) {
+        int epoch = assigned.image.leaderEpoch();
+        long committed = assigned.integrity.checkpointedWatermark;
+        @Nullable HostedPartition hosted = assigned.hosted;
+        if (hosted == null) {
+            return new ReplicaReport(
+                    key.topicId(), key.partition(), epoch, LogCondition.UNREADABLE, 0, committed, 0, Map.of(), false);
+        }
+        LogIntegrity integrity = hosted.log().integrity();
+        return new ReplicaReport(
+                key.topicId(),
+                key.partition(),
+                epoch,
+                condition(assigned),
+                integrity.plausibleEndOffset(),
+                Math.max(committed, hosted.replica().highWatermark()),
+                integrity.missingOffsets(),
+                epochEnds(hosted.log()),
+                refuses);
+    }
+
+    private static Map<Integer, Long> epochEnds(PartitionLog log) {
+        Map<Integer, Long> ends = new TreeMap<>();
+        long end = log.logEndOffset();
+        for (int i = 0; i < EPOCHS_REPORTED && end > log.logStartOffset() && log.epochAt(end - 1) >= 0; i++) {
+            int epoch = log.epochAt(end - 1);
+            ends.put(epoch, end);
+            end = log.endOffsetForEpoch(epoch - 1).endOffset();
+        }
+        return ends;
+    }
+
+    private static LogCondition condition(AssignedPartition assigned) {
+        return assigned.hosted == null || assigned.integrity.unreadable
+                ? LogCondition.UNREADABLE
+                : assigned.hosted.log().integrity().condition();
+    }
+
+    private boolean isInIsr(AssignedPartition assigned) {
+        return assigned.image.isr().contains(shard.rules().brokerId());
+    }
+
+    @Override
+    public void unreadable(PartitionAccess partition) {
+        update(partition, state -> {
+            stats.detected().increment();
+            state.unreadable = true;
+        });
+    }
+
+    @Override
+    public void beyondRepair(PartitionAccess partition, String finding) {
+        update(partition, state -> {
+            state.foundInUse = true;
+            partition.log().integrity().corrupt(finding);
+        });
+    }
+
+    @Override
+    public void leaderLacksCommitted(PartitionAccess partition, long offset) {
+        PartitionReplica replica = partition.replica();
+        update(partition, state -> {
+            if (state.refusedEpoch != replica.leaderEpoch()) {
+                state.refusedEpoch = replica.leaderEpoch();
+                LOG.error(
+                        "Refusing to truncate {}: leader {} lacks the committed offsets {} to {}, and there was no unclean election",
+                        partition.name(),
+                        replica.leader(),
+                        offset,
+                        replica.highWatermark() - 1);
+            }
+        });
+    }
+
+    /** Ignores a log that has been replaced meanwhile. */
+    private void update(PartitionAccess partition, Consumer<State> change) {
+        @Nullable AssignedPartition assigned = find.apply(partition.key());
+        if (assigned != null
+                && assigned.hosted != null
+                && assigned.hosted.access().equals(partition)) {
+            change.accept(assigned.integrity);
+            report(partition.key(), assigned);
+        }
+    }
+}

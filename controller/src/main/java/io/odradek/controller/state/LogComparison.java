@@ -1,0 +1,141 @@
+package io.odradek.controller.state;
+
+import static io.odradek.controller.image.PartitionImage.NO_LEADER;
+
+import io.odradek.controller.image.ReplicaReport;
+import io.odradek.log.partition.LogCondition;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the leader of a partition with an empty ISR from its replicas' reports (KIP-966's recovery by longest log). Pure.
+ *
+ * <p>A candidate is a replica that once held every committed record. One that proves that it still does leads at once. After
+ * a crash none can prove that, so the longest log wins: a single intact candidate then suffices to lose nothing.
+ *
+ * @param candidates the eligible leader replicas, or else the last known leader
+ * @param reports of the replicas that could lead now, in their order of preference
+ * @param waited whether {@link #WAIT_MS} have passed since the first report
+ */
+record LogComparison(
+        List<Integer> replicas, List<Integer> candidates, Map<Integer, ReplicaReport> reports, boolean waited) {
+    /** How long an election waits for replicas that are down, when no report shows damage. */
+    static final long WAIT_MS = 5_000;
+
+    /** A replica that has every committed record, as far as the reports can show; or {@code NO_LEADER}. */
+    int cleanLeader() {
+        int complete = best(id -> candidates.contains(id) && report(id).condition() == LogCondition.COMPLETE);
+        if (complete != NO_LEADER) {
+            return complete;
+        }
+        int longest = best(this::mayBeIntact);
+        if (longest == NO_LEADER || !(allReported() || (waited && hasEnoughEvidence()))) {
+            return NO_LEADER;
+        }
+        int leader = extensionOf(longest);
+        long committed =
+                ofCandidates().mapToLong(ReplicaReport::committedOffset).max().orElse(0);
+        return report(leader).logEndOffset() >= committed ? leader : NO_LEADER;
+    }
+
+    /** Whether it is only a matter of time until {@link #cleanLeader} may have an answer. */
+    boolean isWaiting() {
+        return !waited && !allReported() && best(this::mayBeIntact) != NO_LEADER;
+    }
+
+    /**
+     * When every candidate is damaged: a replica that has all that is left on any replica, so that electing it loses nothing
+     * more. {@code NO_LEADER} if a replica has not reported, or if the logs would have to be merged.
+     */
+    int bestRemainingLeader() {
+        if (candidates.isEmpty() || !allReported()) {
+            return NO_LEADER;
+        }
+        int candidate = best(id -> candidates.contains(id) && isPrefix(id));
+        int prefix = candidate == NO_LEADER ? best(this::isPrefix) : extensionOf(candidate);
+        long needed = ofCandidates()
+                .filter(report -> report.condition().isAtLeast(LogCondition.CORRUPT))
+                .mapToLong(report -> Math.max(report.logEndOffset(), report.committedOffset()))
+                .max()
+                .orElse(0);
+        if (prefix != NO_LEADER && report(prefix).logEndOffset() >= needed) {
+            return prefix;
+        }
+        int corrupt = best(id -> candidates.contains(id) && report(id).condition() == LogCondition.CORRUPT);
+        if (corrupt == NO_LEADER) {
+            return NO_LEADER;
+        }
+        long missing = report(corrupt).missingOffsets();
+        return missing == 0 || reports.values().stream().allMatch(other -> other.missingOffsets() == missing)
+                ? corrupt
+                : NO_LEADER;
+    }
+
+    /** For an unclean election: the longest log that can be read; or {@code NO_LEADER}. */
+    int longestReadable() {
+        return best(id -> report(id).condition() != LogCondition.UNREADABLE);
+    }
+
+    private boolean allReported() {
+        return reports.keySet().containsAll(replicas);
+    }
+
+    /** Whether to go on without the replicas that are down. Any power cut tears writes, so two torn logs vouch for each other. */
+    private boolean hasEnoughEvidence() {
+        return reports.keySet().containsAll(candidates)
+                || ofCandidates().anyMatch(report -> report.condition() == LogCondition.UNVERIFIED)
+                || ofCandidates()
+                                .filter(report -> report.condition() == LogCondition.TORN)
+                                .count()
+                        >= 2;
+    }
+
+    private boolean mayBeIntact(int id) {
+        return candidates.contains(id) && !report(id).condition().isAtLeast(LogCondition.INCOMPLETE);
+    }
+
+    private boolean isPrefix(int id) {
+        return !report(id).condition().isAtLeast(LogCondition.CORRUPT);
+    }
+
+    /**
+     * The longest log that contains that of {@code candidate}. A later epoch alone does not qualify a replica that is no
+     * candidate: leaders commit records of earlier epochs without writing one of their own.
+     */
+    private int extensionOf(int candidate) {
+        int longer = best(id -> isPrefix(id) && report(id).extendsLog(report(candidate)));
+        return longer == NO_LEADER ? candidate : longer;
+    }
+
+    private int best(IntPredicate among) {
+        int best = NO_LEADER;
+        for (int id : reports.keySet()) {
+            if (among.test(id) && (best == NO_LEADER || isBetter(report(id), report(best)))) {
+                best = id;
+            }
+        }
+        return best;
+    }
+
+    private static boolean isBetter(ReplicaReport a, ReplicaReport b) {
+        // The condition before the epoch, which no checksum covers.
+        if (a.logEndOffset() == b.logEndOffset() && a.condition() != b.condition()) {
+            return b.condition().isAtLeast(a.condition());
+        }
+        if (a.lastEpoch() >= 0 && b.lastEpoch() >= 0 && a.lastEpoch() != b.lastEpoch()) {
+            return a.lastEpoch() > b.lastEpoch();
+        }
+        return a.logEndOffset() > b.logEndOffset();
+    }
+
+    private Stream<ReplicaReport> ofCandidates() {
+        return candidates.stream().filter(reports::containsKey).map(this::report);
+    }
+
+    private ReplicaReport report(int id) {
+        return Objects.requireNonNull(reports.get(id));
+    }
+}

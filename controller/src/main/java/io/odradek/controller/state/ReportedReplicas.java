@@ -1,0 +1,94 @@
+package io.odradek.controller.state;
+
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.ReplicaReport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link ReplicaReport}s that the active controller has received. Not replicated: brokers resend them to the next one. */
+final class ReportedReplicas {
+    /** Deadlines and brokers that come and go change the outcome, so all reports are reviewed this often. */
+    private static final long REVIEW_MS = 500;
+
+    record Received(ReplicaReport report, long brokerEpoch, long atMs) {}
+
+    private final Map<TopicPartition, Map<Integer, Received>> byPartition = new LinkedHashMap<>();
+    private final Set<TopicPartition> changed = new LinkedHashSet<>();
+
+    /** Brokers of releases 1 and 2. */
+    private final Set<Integer> withoutReports = new HashSet<>();
+
+    private long reviewedMs;
+
+    void receive(int brokerId, long brokerEpoch, List<ReplicaReport> reports, long nowMs) {
+        withoutReports.remove(brokerId);
+        for (ReplicaReport report : reports) {
+            var tp = new TopicPartition(report.topicId(), report.partition());
+            byPartition
+                    .computeIfAbsent(tp, _ -> new HashMap<>())
+                    .put(brokerId, new Received(report, brokerEpoch, nowMs));
+            changed.add(tp);
+        }
+    }
+
+    /** Returns whether that was not known yet. */
+    boolean markWithoutReports(int brokerId) {
+        return withoutReports.add(brokerId);
+    }
+
+    boolean sendsReports(int brokerId) {
+        return !withoutReports.contains(brokerId);
+    }
+
+    /** The reports of the current leader epoch and of current broker incarnations, in the order of the replicas. */
+    Map<Integer, Received> current(ClusterImage image, UUID topicId, PartitionImage partition) {
+        Map<Integer, Received> all =
+                byPartition.getOrDefault(new TopicPartition(topicId, partition.partition()), Map.of());
+        Map<Integer, Received> current = new LinkedHashMap<>();
+        for (int replica : partition.replicas()) {
+            @Nullable Received received = all.get(replica);
+            @Nullable BrokerImage broker = image.brokers().get(replica);
+            if (received != null
+                    && broker != null
+                    && received.brokerEpoch == broker.epoch()
+                    && received.report.leaderEpoch() == partition.leaderEpoch()) {
+                current.put(replica, received);
+            }
+        }
+        return current;
+    }
+
+    boolean isDue(long nowMs) {
+        return !changed.isEmpty() || (!byPartition.isEmpty() && nowMs - reviewedMs >= REVIEW_MS);
+    }
+
+    /** The partitions to decide on now. Drops outdated reports. */
+    List<TopicPartition> takeDue(ClusterImage image, long nowMs) {
+        if (nowMs - reviewedMs >= REVIEW_MS) {
+            reviewedMs = nowMs;
+            changed.addAll(byPartition.keySet());
+        }
+        List<TopicPartition> due = new ArrayList<>();
+        for (TopicPartition tp : changed) {
+            if (image.partition(tp.topicId(), tp.partition())
+                    .filter(p -> !current(image, tp.topicId(), p).isEmpty())
+                    .isPresent()) {
+                due.add(tp);
+            } else {
+                byPartition.remove(tp);
+            }
+        }
+        changed.clear();
+        return due;
+    }
+}
