@@ -19,11 +19,17 @@ final class QuietWorld implements World {
     private final SimNetwork<RaftMessage> raftNetwork;
     private final Streams streams;
     private final Consumer<String> notes;
+    private final Bugs bugs;
 
     /**
      * @param notes what hosts tell of themselves
      */
     QuietWorld(SplittableRandom random, Consumer<String> notes) {
+        this(random, notes, Bugs.NONE);
+    }
+
+    QuietWorld(SplittableRandom random, Consumer<String> notes, Bugs bugs) {
+        this.bugs = bugs;
         this.raftNetwork = new SimNetwork<>(scheduler, random.split());
         this.streams = new Streams(scheduler, random.split());
         this.notes = notes;
@@ -47,7 +53,7 @@ final class QuietWorld implements World {
 
     @Override
     public Bugs bugs() {
-        return Bugs.NONE;
+        return bugs;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.partition.LogCondition;
 import io.odradek.sim.node.SimHost;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whoever the metadata calls in sync, or an eligible leader, holds every committed record: all that
- * any leader ever had below its watermark.
+ * any leader ever had below its watermark. An eligible replica whose files were damaged may lack some, as long as it does not
+ * claim to be complete.
  */
 public final class InSyncHoldCommitted implements ClusterChecker {
     private record Copy(int host, PartitionKey partition) {}
@@ -71,7 +73,9 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                 if (copy != null
                         && partition != null
                         && (partition.isr().contains(host.id())
-                                || partition.eligibleLeaderReplicas().contains(host.id()))
+                                || (partition.eligibleLeaderReplicas().contains(host.id())
+                                        && (!host.hasLostFiles()
+                                                || copy.log().integrity().condition() == LogCondition.COMPLETE)))
                         && isMeant(host, copy, partition)
                         && copy.log().logEndOffset() < offset
                         && partition.partitionEpoch() >= known.getOrDefault(key, 0)) {

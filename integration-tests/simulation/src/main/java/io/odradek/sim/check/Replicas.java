@@ -57,7 +57,7 @@ final class Replicas {
     }
 
     /** A batch by what identifies it. */
-    record Stamp(long baseOffset, long lastOffset, int leaderEpoch, int crc) {}
+    record Stamp(long baseOffset, long lastOffset, int leaderEpoch, int crc, boolean valid) {}
 
     /** The batches of a log from its start to {@code end}. */
     static List<Stamp> batches(PartitionAccess replica, long end) {
@@ -65,8 +65,8 @@ final class Replicas {
         eachBatch(
                 replica,
                 end,
-                batch -> stamps.add(
-                        new Stamp(batch.baseOffset(), batch.lastOffset(), batch.leaderEpoch(), batch.crc())));
+                batch -> stamps.add(new Stamp(
+                        batch.baseOffset(), batch.lastOffset(), batch.leaderEpoch(), batch.crc(), batch.isCrcValid())));
         return stamps;
     }
 
@@ -118,6 +118,9 @@ final class Replicas {
                     while (cursor.next()) {
                         look.accept(cursor.view());
                         at = cursor.view().nextOffset();
+                    }
+                    if (at <= slice.firstOffset()) {
+                        throw new IllegalStateException(replica.log() + " has no batch at offset " + at);
                     }
                 }
             }

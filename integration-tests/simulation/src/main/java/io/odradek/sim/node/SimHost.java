@@ -60,6 +60,7 @@ public final class SimHost {
     private int openCases;
     private long ioNanosMax;
     private int lives;
+    private boolean lostFiles;
     private @Nullable Life life;
     private @Nullable Damage damage;
 
@@ -170,6 +171,15 @@ public final class SimHost {
             world.note("node %d: one bit of %s is flipped".formatted(id(), damage.file()));
         }
         return damage != null;
+    }
+
+    /** Notes that a file of a replica was damaged here. */
+    public void lostFile() {
+        lostFiles = true;
+    }
+
+    public boolean hasLostFiles() {
+        return lostFiles;
     }
 
     /** Whether there is such a bit. */

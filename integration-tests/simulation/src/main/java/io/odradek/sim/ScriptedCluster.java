@@ -1,0 +1,166 @@
+package io.odradek.sim;
+
+import io.odradek.broker.app.BrokerCore;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.sim.check.AcknowledgedIsKept;
+import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.check.LogsAgree;
+import io.odradek.sim.check.ReadsAgree;
+import io.odradek.sim.check.WrittenOnceInOrder;
+import io.odradek.sim.client.Address;
+import io.odradek.sim.client.History;
+import io.odradek.sim.client.IdempotentProducer;
+import io.odradek.sim.client.LogReader;
+import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.TopicAdmin;
+import io.odradek.sim.client.Written;
+import io.odradek.sim.node.Bugs;
+import io.odradek.sim.node.HostPlan;
+import io.odradek.sim.node.SimHost;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+
+/** Three combined nodes at their defaults, to which only the faults of a script happen. */
+final class ScriptedCluster {
+    private static final long MS = 1_000_000;
+    private static final List<Integer> IDS = List.of(1, 2, 3);
+
+    /** How all nodes go down at once. */
+    enum Shutdown {
+        CLEAN_STOP,
+        KILL,
+        POWER_CUT
+    }
+
+    final SplittableRandom random;
+    final QuietWorld world;
+    final List<SimHost> hosts = new ArrayList<>();
+    private final List<ClusterChecker> checkers =
+            List.of(new AcknowledgedIsKept(), new ReadsAgree(), new WrittenOnceInOrder(), new LogsAgree());
+    private int clients;
+
+    final History history = new History() {
+        @Override
+        public void acknowledged(Address at, Written first, int count, long offset) {
+            checkers.forEach(checker -> checker.acknowledged(at, first, count, offset));
+        }
+
+        @Override
+        public void read(Address at, long offset, Written record) {
+            checkers.forEach(checker -> checker.read(at, offset, record));
+        }
+
+        @Override
+        public void surprised(String who, String what) {
+            throw new IllegalStateException(who + ": " + what);
+        }
+    };
+
+    /** Returns once all nodes serve. */
+    ScriptedCluster(long seed, Map<String, String> settings, Bugs bugs) {
+        this.random = new SplittableRandom(seed);
+        this.world = new QuietWorld(random, _ -> {}, bugs);
+        var properties = new HashMap<>(Map.of(
+                "min.insync.replicas",
+                "2",
+                "log.journal.bytes",
+                "262144",
+                "offsets.topic.num.partitions",
+                "1",
+                "transaction.state.log.num.partitions",
+                "1"));
+        properties.putAll(settings);
+        for (int id : IDS) {
+            hosts.add(new SimHost(
+                    world,
+                    new HostPlan(id, "c2ltdWxhdGVkLWNhbG0tMQ", true, true, IDS, properties, 0, MS, 1, 1),
+                    random.split()));
+        }
+        hosts.forEach(SimHost::start);
+        awaitInSync();
+    }
+
+    SimClient client() {
+        return new SimClient(100 + clients++, world.scheduler(), world.streams(), IDS, random.split());
+    }
+
+    void createTopic(String name, int partitions, int replicas, Map<String, String> configs) {
+        boolean[] created = {false};
+        new TopicAdmin(client(), history).create(name, partitions, replicas, configs, () -> created[0] = true);
+        await(name + " is created", 10_000, () -> created[0]);
+        awaitInSync();
+    }
+
+    /** Produces with acks=all for that long, and until everything is acknowledged. */
+    void produce(Address at, long ms) {
+        var producer = new IdempotentProducer(client(), history, List.of(at), 2, 40 * MS, 1_500);
+        producer.begin();
+        await("the producer sends a record", 15_000, () -> !producer.isDone());
+        run(ms);
+        producer.end();
+        await("every write is acknowledged", 15_000, producer::isDone);
+    }
+
+    /** Reads the partition, and checks it against all acknowledgements and all running replicas. */
+    void verify(Address at) {
+        var reader = new LogReader(client(), history, at);
+        reader.begin();
+        reader.finish();
+        await(at + " is read", 30_000, reader::isDone);
+        checkers.forEach(checker -> checker.finished(hosts));
+    }
+
+    PartitionImage partition(Address at) {
+        return LatestMetadata.of(hosts)
+                .orElseThrow()
+                .topic(at.topic())
+                .orElseThrow()
+                .partitions()
+                .get(at.partition());
+    }
+
+    /** The preferred leader first. */
+    List<SimHost> replicas(Address at) {
+        return partition(at).replicas().stream().map(id -> hosts.get(id - 1)).toList();
+    }
+
+    void shutDown(Shutdown how) {
+        hosts.forEach(
+                switch (how) {
+                    case CLEAN_STOP -> SimHost::stop;
+                    case KILL -> SimHost::kill;
+                    case POWER_CUT -> SimHost::cutPower;
+                });
+        await("all nodes are down", 60_000, () -> hosts.stream().noneMatch(SimHost::isUp));
+    }
+
+    void awaitInSync() {
+        await(
+                "every replica is in sync",
+                60_000,
+                () -> hosts.stream().allMatch(ScriptedCluster::serves) && Convergence.reached(hosts));
+    }
+
+    private static boolean serves(SimHost host) {
+        BrokerCore broker = host.broker();
+        return broker != null && broker.isInService();
+    }
+
+    void run(long ms) {
+        world.scheduler().run(ms * MS);
+    }
+
+    void await(String what, long msMax, BooleanSupplier reached) {
+        for (long waited = 0; !reached.getAsBoolean(); waited++) {
+            if (waited > msMax) {
+                throw new IllegalStateException(
+                        "not within %d ms: %s; %s".formatted(msMax, what, Convergence.missing(hosts)));
+            }
+            run(1);
+        }
+    }
+}

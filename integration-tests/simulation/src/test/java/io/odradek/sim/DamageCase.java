@@ -1,0 +1,168 @@
+package io.odradek.sim;
+
+import io.odradek.log.io.SimDisk;
+import io.odradek.sim.client.Address;
+import io.odradek.sim.node.Bugs;
+import io.odradek.sim.node.FileHarm;
+import io.odradek.sim.node.SimHost;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All nodes go down, one kind of file is damaged on one or two replicas, and the damaged nodes start first. Nothing acknowledged
+ * may be lost, nothing aborted shown, and the replicas must end up equal.
+ *
+ * @param leader whether the leader is among the damaged replicas
+ */
+record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdown, boolean leader, int replicas) {
+    static final Path LOG_DIR = Path.of("/data/logs");
+    private static final Address PLAIN = new Address("t", 0);
+    private static final Address TRANSACTED = new Address(Transactions.TOPIC, 0);
+
+    /** Which of the files with a suffix. */
+    enum Place {
+        FIRST,
+        MIDDLE,
+        LAST,
+        LOG_DIRECTORY
+    }
+
+    enum Target {
+        PARTITION_DIRECTORY("", Place.FIRST),
+        OLDEST_SEGMENT(".log", Place.FIRST),
+        MIDDLE_SEGMENT(".log", Place.MIDDLE),
+        ACTIVE_SEGMENT(".log", Place.LAST),
+        OLDEST_INDEX(".index", Place.FIRST),
+        LAST_INDEX(".index", Place.LAST),
+        OLDEST_TIME_INDEX(".timeindex", Place.FIRST),
+        LAST_TIME_INDEX(".timeindex", Place.LAST),
+        OLDEST_TRANSACTION_INDEX(".txnindex", Place.FIRST),
+        LAST_TRANSACTION_INDEX(".txnindex", Place.LAST),
+        SNAPSHOT(".snapshot", Place.LAST),
+        CHECKSUMS(".checksums", Place.MIDDLE),
+        LOG_START(".log-start", Place.LAST),
+        JOURNAL_TICKET(".journal-ticket", Place.LAST),
+        EPOCHS("leader-epoch-checkpoint", Place.LAST),
+        TOPIC_ID("partition.metadata", Place.LAST),
+        JOURNAL(".journal", Place.LOG_DIRECTORY),
+        WATERMARKS("replication-offset-checkpoint", Place.LOG_DIRECTORY),
+        RECOVERY_POINTS("recovery-point-offset-checkpoint", Place.LOG_DIRECTORY),
+        LOG_STARTS("log-start-offset-checkpoint", Place.LOG_DIRECTORY),
+        CLEANER_OFFSETS("cleaner-offset-checkpoint", Place.LOG_DIRECTORY),
+        SERVED_OFFSET(".served-offset", Place.LOG_DIRECTORY),
+        CLEAN_SHUTDOWN(".kafka_cleanshutdown", Place.LOG_DIRECTORY);
+
+        private final String suffix;
+        private final Place place;
+
+        Target(String suffix, Place place) {
+            this.suffix = suffix;
+            this.place = place;
+        }
+
+        Optional<Path> find(SimDisk disk, Address at) {
+            Path directory = LOG_DIR.resolve(at.topic() + "-" + at.partition());
+            if (this == PARTITION_DIRECTORY) {
+                return Optional.of(directory);
+            }
+            List<Path> files = disk.files().stream()
+                    .filter(file ->
+                            file.startsWith(directory) && file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
+            return switch (place) {
+                case LOG_DIRECTORY -> Optional.of(LOG_DIR.resolve(suffix));
+                case FIRST -> files.stream().findFirst();
+                case MIDDLE -> files.stream().skip(files.size() / 2).findFirst();
+                case LAST -> files.reversed().stream().findFirst();
+            };
+        }
+    }
+
+    static List<DamageCase> all() {
+        List<DamageCase> all = new ArrayList<>();
+        for (Target target : Target.values()) {
+            for (FileHarm harm : FileHarm.values()) {
+                for (ScriptedCluster.Shutdown shutdown : ScriptedCluster.Shutdown.values()) {
+                    for (int replicas = 1; replicas <= 2; replicas++) {
+                        all.add(new DamageCase(target, harm, shutdown, true, replicas));
+                        all.add(new DamageCase(target, harm, shutdown, false, replicas));
+                    }
+                }
+            }
+        }
+        return all;
+    }
+
+    void run(long seed, Bugs bugs) {
+        var cluster = new ScriptedCluster(
+                seed,
+                Map.of("log.scrub.interval.ms", "4000", "log.index.interval.bytes", "300", "log.roll.ms", "900"),
+                bugs);
+        cluster.createTopic(PLAIN.topic(), 1, 3, Map.of());
+        cluster.createTopic(TRANSACTED.topic(), Transactions.PARTITIONS, 3, Map.of());
+        var transactions = new Transactions(2, cluster.history, cluster::client);
+        transactions.begin();
+        cluster.produce(PLAIN, 4_000);
+
+        // Leaves a second leader epoch, a recovery point in the middle of each log, and the older copies.
+        cluster.shutDown(ScriptedCluster.Shutdown.CLEAN_STOP);
+        List<SimDisk> older = cluster.hosts.stream()
+                .map(host -> host.disk().copy(cluster.random.split()))
+                .toList();
+        cluster.hosts.forEach(SimHost::start);
+        cluster.awaitInSync();
+        transactions.settle();
+        cluster.await(
+                "every transaction is decided",
+                60_000,
+                () -> transactions.missing().isEmpty());
+        cluster.produce(PLAIN, 1_500);
+
+        boolean ofTransactions = target.suffix.equals(".txnindex");
+        List<SimHost> victims = victims(cluster, ofTransactions ? TRANSACTED : PLAIN);
+        // Records that no checkpoint knows of.
+        cluster.produce(PLAIN, 500);
+        cluster.shutDown(shutdown);
+        for (SimHost victim : victims) {
+            Stream.of(PLAIN, TRANSACTED)
+                    .flatMap(at -> target.find(victim.disk(), at).stream())
+                    .distinct()
+                    .toList()
+                    .forEach(path -> harm.apply(victim, path, older.get(victim.id() - 1), cluster.random));
+            victim.start();
+        }
+        cluster.run(3_000);
+        cluster.hosts.forEach(SimHost::start);
+        cluster.produce(PLAIN, 200);
+
+        // Until the scrubber has read every replica, and the preferred leaders are back.
+        cluster.run(10_000);
+        cluster.awaitInSync();
+        transactions.readAnew();
+        transactions.auditGroups();
+        cluster.verify(PLAIN);
+        cluster.run(1_500);
+        cluster.await(
+                "read_committed reaches the end",
+                30_000,
+                () -> transactions.missing().isEmpty());
+        transactions.check();
+    }
+
+    private List<SimHost> victims(ScriptedCluster cluster, Address at) {
+        cluster.await(
+                "the preferred replica leads",
+                30_000,
+                () -> cluster.partition(at).leader()
+                        == cluster.partition(at).replicas().getFirst());
+        return cluster.replicas(at).stream()
+                .skip(leader ? 0 : 1)
+                .limit(replicas)
+                .toList();
+    }
+}
