@@ -89,7 +89,8 @@ final class ReplicaIntegrity implements DamageListener {
                     key.partition(),
                     String.join("; ", integrity.findings()));
         }
-        return Math.min(watermark, integrity.epochsConfirmedTo());
+        // A log that ends below the checkpoint may be an older copy, with a tail that was truncated since.
+        return watermark > log.logEndOffset() ? 0 : Math.min(watermark, integrity.epochsConfirmedTo());
     }
 
     void failedToOpen(AssignedPartition assigned, long watermark) {

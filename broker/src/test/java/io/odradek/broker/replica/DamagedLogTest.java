@@ -77,8 +77,8 @@ final class DamagedLogTest {
     }
 
     private long setAside() throws Exception {
-        try (Stream<Path> files = Files.list(directory.resolve("broker-2"))) {
-            return files.filter(f -> f.toString().endsWith("-stray")).count();
+        try (Stream<Path> files = Files.walk(directory.resolve("broker-2/.quarantine"))) {
+            return files.filter(f -> f.endsWith("spool-0")).count();
         }
     }
 

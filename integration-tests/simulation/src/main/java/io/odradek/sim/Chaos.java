@@ -8,6 +8,7 @@ import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.World;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -36,7 +37,16 @@ final class Chaos {
     /** Null where disks stay where they are. */
     private final @Nullable MovingDisks moving;
 
-    Chaos(World world, ClusterSwarm swarm, List<SimHost> hosts, SplittableRandom random, Set<Integer> spared) {
+    private final @Nullable BadDisk badDisk;
+
+    Chaos(
+            World world,
+            ClusterSwarm swarm,
+            List<SimHost> hosts,
+            SplittableRandom random,
+            Set<Integer> spared,
+            @Nullable BadDisk badDisk) {
+        this.badDisk = badDisk;
         this.world = world;
         this.faults = swarm.faults();
         this.disks = swarm.disks();
@@ -141,7 +151,8 @@ final class Chaos {
             faults.fullDisks(),
             faults.bitFlips(),
             disks.exchanges(),
-            disks.ofControllers()
+            disks.ofControllers(),
+            badDisk == null ? 0 : 1.5
         };
         SimHost victim = any();
         int kind = Weights.draw(random, weights);
@@ -174,6 +185,7 @@ final class Chaos {
             case 10 -> fill(victim);
             case 11 -> flipBit(victim);
             case 12, 13 -> moveDisk(kind == 13);
+            case 14 -> count(Objects.requireNonNull(badDisk).strike(random));
             default -> {}
         }
         reviveLater();

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Takes log directories out of brokers: empty ones are in their place, or older copies, or nothing.
  *
  * <p>No record that was acknowledged may be lost by that, for what was taken out lies on a shelf
- * until every partition is led without it; else it is put back. There is one shelf: as long as it
+ * until every partition is led without it; else it is put back. It is destroyed instead where the
+ * controllers can know that other replicas have everything. There is one shelf: as long as it
  * is not empty no other disk is touched. Nor is anything put back that would cost records which
  * only the disk in its place has.
  */
@@ -61,6 +62,9 @@ final class Exchanges {
         /** Whether another one has registered since. */
         boolean served;
 
+        /** The cluster has to do without it: it is never put back. */
+        boolean destroyed;
+
         Out(SimHost host, Drives.Shelf shelf, boolean replaced) {
             this.host = host;
             this.shelf = shelf;
@@ -89,9 +93,10 @@ final class Exchanges {
     /**
      * Takes some out of a broker, whose process dies if there is one.
      *
+     * @param allDie whether the caller kills all other nodes in the same instant
      * @return what was done to whom, if anything was
      */
-    Optional<Struck> strike(SplittableRandom drawn) {
+    Optional<Struck> strike(SplittableRandom drawn, boolean allDie) {
         Optional<ClusterImage> image = metadata();
         if (out != null || image.isEmpty()) {
             return Optional.empty();
@@ -104,6 +109,7 @@ final class Exchanges {
         }
         int kind = drawn.nextInt(some ? 3 : 2);
         boolean older = copies.knowsLess(victim) && serves(victim, image.get());
+        boolean dispensable = allDie && flushed && othersHoldEverything(victim.id(), image.get());
         if (flushed && drawn.nextBoolean()) {
             victim.cutPower();
         } else {
@@ -116,12 +122,27 @@ final class Exchanges {
             victim.drives().replace(paths, drawn);
         }
         Out now = new Out(victim, shelf, !missing);
+        now.destroyed = dispensable && !missing;
         out = now;
         watch(now);
         String what = missing ? "missing" : back.orElse("exchanged");
         world.note("node %d: %s %s".formatted(victim.id(), paths, what));
         after(drawn.nextLong(OUT_MS_MAX), () -> end(now));
         return Optional.of(new Struck(victim, "disk " + (back.isPresent() ? "set back" : what)));
+    }
+
+    /** Whether each of its partitions has another in-sync replica, and no controller is about to commit a change of that. */
+    private boolean othersHoldEverything(int id, ClusterImage image) {
+        return hosts.stream()
+                        .filter(host -> host.plan().controller())
+                        .map(SimHost::controller)
+                        .allMatch(controller -> controller != null
+                                && controller.raft().status().lastIndex()
+                                        == controller.raft().status().commitIndex()
+                                && controller.committed().offset() == image.offset())
+                && partitions(image)
+                        .filter(p -> p.isReplica(id))
+                        .allMatch(p -> p.isr().stream().anyMatch(other -> other != id));
     }
 
     /** Mostly one who is alone in sync for some partition, if there is one. */
@@ -226,8 +247,8 @@ final class Exchanges {
      * @param running while the host is in sync, another one is enough
      */
     private boolean mayBePutBack(Out it, boolean running) {
-        if (!it.replaced) {
-            return true;
+        if (it.destroyed || !it.replaced) {
+            return !it.destroyed;
         }
         Optional<ClusterImage> image = metadata();
         if (image.isEmpty()) {

@@ -72,7 +72,8 @@ final class MovingDisks {
      * who is back first may be who has lost most.
      */
     void strikeBroker(SplittableRandom drawn) {
-        Optional<Exchanges.Struck> struck = ofBrokers.strike(drawn);
+        boolean allDie = drawn.nextInt(3) == 0;
+        Optional<Exchanges.Struck> struck = ofBrokers.strike(drawn, allDie);
         if (struck.isEmpty()) {
             return;
         }
@@ -80,7 +81,7 @@ final class MovingDisks {
         if (together && !damaged.getAsBoolean() && drawn.nextInt(3) == 0) {
             ofControllers.strike(struck.get().host(), drawn).ifPresent(count);
         }
-        if (drawn.nextInt(3) == 0) {
+        if (allDie) {
             hosts.forEach(SimHost::kill);
         }
     }

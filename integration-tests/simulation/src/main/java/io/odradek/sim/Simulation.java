@@ -141,7 +141,13 @@ public final class Simulation implements World {
         raftNetwork.quality(swarm.raftNetwork());
         streams.delay(50_000, swarm.delayNanosMax());
         buildHosts();
-        this.chaos = new Chaos(this, swarm, hosts, random.split(), spared);
+        this.chaos = new Chaos(
+                this,
+                swarm,
+                hosts,
+                random.split(),
+                spared,
+                BadDisk.existsIn(seed, swarm) ? new BadDisk(this, hosts) : null);
         this.groups =
                 new Groups(swarm.load().grouping(), addresses(), history(), this::client, new SplittableRandom(seed));
         this.transactions = new Transactions(Transactions.idsOf(seed), history(), this::client);
@@ -171,7 +177,7 @@ public final class Simulation implements World {
                             brokers.contains(id),
                             controllerIds.contains(id),
                             List.copyOf(controllerIds),
-                            properties(random),
+                            properties(id, random),
                             swarm.clockDrift(),
                             swarm.ioNanosMax(),
                             swarm.shards(),
@@ -180,11 +186,14 @@ public final class Simulation implements World {
         }
     }
 
-    private Map<String, String> properties(RandomGenerator random) {
+    private Map<String, String> properties(int id, RandomGenerator random) {
         Map<String, String> properties = new HashMap<>(shareGroup.properties(swarm.load()));
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
         // Small enough to be written over many times; one host in eight has none.
         properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
+        if (id == BadDisk.HOST && BadDisk.existsIn(seed, swarm)) {
+            properties.put("log.scrub.interval.ms", String.valueOf(BadDisk.SCRUB_MS));
+        }
         properties.put("log.roll.ms", String.valueOf(swarm.load().rollMs()));
         properties.put("min.insync.replicas", String.valueOf(swarm.load().minInSync()));
         properties.put("metadata.log.max.record.bytes.between.snapshots", String.valueOf(swarm.snapshotBytes()));
@@ -244,6 +253,9 @@ public final class Simulation implements World {
             transactions.settle();
             shareGroup.settle();
             await("every write is acknowledged", CONVERGE_NANOS, this::allWritten);
+            if (hosts.stream().anyMatch(SimHost::hasLostFiles)) {
+                advance(4 * BadDisk.SCRUB_MS * MS);
+            }
             await("every replica is in sync", CONVERGE_NANOS, this::allInSync);
             await(
                     "what operators began is at its end",

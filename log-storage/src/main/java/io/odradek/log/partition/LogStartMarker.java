@@ -14,7 +14,6 @@ import java.util.TreeSet;
  * <p>Thread-safe: an I/O thread advances it, and a generation number voids an advance that a truncation or close has overtaken.
  */
 final class LogStartMarker {
-    private static final String SUFFIX = ".log-start";
 
     private final Disk disk;
     private final Path directory;
@@ -27,7 +26,7 @@ final class LogStartMarker {
     }
 
     synchronized void found(Path file) {
-        SegmentFiles.offset(file, SUFFIX).ifPresent(offsets::add);
+        SegmentFiles.offset(file, SegmentFiles.LOG_START).ifPresent(offsets::add);
     }
 
     /** -1 without a marker. */
@@ -89,6 +88,6 @@ final class LogStartMarker {
     }
 
     private Path path(long offset) {
-        return SegmentFiles.of(directory, offset, SUFFIX);
+        return SegmentFiles.of(directory, offset, SegmentFiles.LOG_START);
     }
 }

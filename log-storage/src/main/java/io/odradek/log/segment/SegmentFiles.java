@@ -17,6 +17,9 @@ public final class SegmentFiles {
     /** Our own: checksums of the three indexes. */
     public static final String CHECKSUMS = ".checksums";
 
+    /** An empty file: the records below its offset were deleted on purpose. */
+    public static final String LOG_START = ".log-start";
+
     /** An empty file: Apache Kafka wrote the segments below its offset, and its compaction leaves gaps between them. */
     public static final String IMPORTED = ".imported";
 

@@ -57,7 +57,7 @@ final class MissingLeaders {
         }
         List<Integer> down = holders.stream().filter(id -> !live.contains(id)).toList();
         return down.isEmpty()
-                ? "%s: the log directory in which broker %s had all records is not there, or is older now. Bring that disk back, %s"
+                ? "%s: the log directory in which broker %s had all records is not there, or is older now, or the replica is damaged (see its server.log). Bring that disk back, start the other replicas, %s"
                         .formatted(who, join(holders), GIVE_UP)
                 : "%s: broker %s had all records and is not running. Start it, %s".formatted(who, join(down), GIVE_UP);
     }

@@ -29,6 +29,9 @@ import java.util.UUID;
  * both have. Made by looking, which a dry run does too; {@link #run} writes.
  */
 public final class LogTransfer {
+    /** Apache Kafka would neither update nor delete them. */
+    private static final List<String> OWN_FILES =
+            List.of(SegmentFiles.IMPORTED, SegmentFiles.CHECKSUMS, SegmentFiles.LOG_START);
 
     /** How a segment gets there. */
     public enum Way {
@@ -143,7 +146,11 @@ public final class LogTransfer {
         }
         recover(to, trustedTo);
         if (order.forApache) {
-            disk.delete(SegmentFiles.of(to, end, SegmentFiles.IMPORTED));
+            for (Path file : disk.list(to)) {
+                if (OWN_FILES.stream().anyMatch(file.toString()::endsWith)) {
+                    disk.delete(file);
+                }
+            }
         }
         disk.syncDirectory(to);
     }
@@ -180,6 +187,8 @@ public final class LogTransfer {
         PartitionLog log = PartitionLog.open(
                 disk, to, LogConfig.DEFAULT, new OpenInfo(false, trustedTo, startOffset()), System.currentTimeMillis());
         long found = log.logEndOffset();
+        // The survey has compared the replicas already.
+        log.integrity().confirm();
         log.close(true);
         if (found != end) {
             throw new Failure(
