@@ -56,7 +56,7 @@ final class BadDisk {
                 .sorted()
                 .collect(Collectors.groupingBy(BadDisk::kind, TreeMap::new, Collectors.toList()))
                 .values());
-        FileHarm harm = FileHarm.values()[random.nextInt(FileHarm.values().length)];
+        FileHarm harm = List.of(FileHarm.values()).get(random.nextInt(FileHarm.values().length));
         if (!kinds.isEmpty()) {
             List<Path> segments = kinds.stream()
                     .filter(files -> kind(files.getFirst()).equals("log"))
