@@ -1,6 +1,5 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.metadata.ImageWaits;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.TopicNames;
 import io.odradek.broker.net.ApiHandler;
@@ -30,17 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Metadata: the brokers, the topics, and who leads their partitions. */
 public final class MetadataHandler implements ApiHandler<MetadataRequest> {
-    /** A broker that has just started has no metadata for a moment. */
-    private static final long FIRST_IMAGE_MS = 5_000;
-
     private final MetadataView metadata;
-    private final ImageWaits waits;
     private final AutoTopics autoTopics;
     private final int nodeId;
 
-    public MetadataHandler(MetadataView metadata, ImageWaits waits, AutoTopics autoTopics, int nodeId) {
+    public MetadataHandler(MetadataView metadata, AutoTopics autoTopics, int nodeId) {
         this.metadata = metadata;
-        this.waits = waits;
         this.autoTopics = autoTopics;
         this.nodeId = nodeId;
     }
@@ -62,14 +56,6 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
 
     @Override
     public void handle(RequestContext context, MetadataRequest request, Responder responder) {
-        if (metadata.current().offset() < 0) {
-            waits.until(0, FIRST_IMAGE_MS, () -> proceed(context, request, responder));
-        } else {
-            proceed(context, request, responder);
-        }
-    }
-
-    private void proceed(RequestContext context, MetadataRequest request, Responder responder) {
         Set<String> missing = missing(request, metadata.current());
         if (missing.isEmpty()) {
             responder.reply(answer(context, request, Map.of()));

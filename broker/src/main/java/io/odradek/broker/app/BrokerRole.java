@@ -1,6 +1,7 @@
 package io.odradek.broker.app;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.odradek.broker.api.StaleMetadataHandler;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeNames;
 import io.odradek.broker.config.NodePlan;
@@ -58,7 +59,8 @@ final class BrokerRole implements AutoCloseable {
     private static final int IN_FLIGHT_MAX = 128;
 
     /** Where the system does not tell its own. */
-    private static final HostLimits USUAL_LIMITS = new HostLimits(1024, 1L << 30);
+    private static final HostLimits USUAL_LIMITS =
+            new HostLimits(1024, 1L << 30, Runtime.getRuntime().maxMemory());
 
     /**
      * How long a stop may take to hand over leaderships. With what follows it stays below the 30 s
@@ -134,7 +136,9 @@ final class BrokerRole implements AutoCloseable {
                             fatal));
             core.view().addListener(new LiveSettings(core.configs(), plan, io, port));
             core.view().addListener(new AddressQuotas(port));
-            HandlerRegistry guarded = Authorization.of(config, plan, brokers(login), core.view(), core.handlers());
+            port.holdConnectionsUntil(MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId()));
+            HandlerRegistry handlers = StaleMetadataHandler.around(core.handlers(), this::hasCurrentMetadata);
+            HandlerRegistry guarded = Authorization.of(config, plan, brokers(login), core.view(), handlers);
             quotas = new Quotas(core.view(), accounts(config), System::nanoTime);
             open(MeteredHandler.around(guarded, quotas));
         } catch (IOException e) {
@@ -166,8 +170,16 @@ final class BrokerRole implements AutoCloseable {
 
     private static HostLimits limits() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean os
-                ? new HostLimits(os.getMaxFileDescriptorCount(), os.getTotalMemorySize())
+                ? new HostLimits(
+                        os.getMaxFileDescriptorCount(),
+                        os.getTotalMemorySize(),
+                        Runtime.getRuntime().maxMemory())
                 : USUAL_LIMITS;
+    }
+
+    /** A broker that has only just registered is not in service yet, but has caught up. */
+    private boolean hasCurrentMetadata() {
+        return core.isInService() || !core.unfenced().isDone();
     }
 
     private AccessImage access() {

@@ -72,7 +72,7 @@ final class Handlers {
             Shard control,
             ControlTransport transport,
             RequestIds requestIds,
-            ImageWaits waits,
+
             Forwarder forwarder,
             InternalTopics internalTopics,
             WantedTopics wantedTopics) {
@@ -92,7 +92,6 @@ final class Handlers {
                     control,
                     transport,
                     ids,
-                    waits,
                     forwarder,
                     new InternalTopics(forwarder),
                     new WantedTopics(forwarder));
@@ -122,7 +121,6 @@ final class Handlers {
         Shard control = controllers.control();
         ControlTransport transport = controllers.transport();
         RequestIds requestIds = controllers.requestIds();
-        ImageWaits waits = controllers.waits();
         Forwarder forwarder = controllers.forwarder();
         ProducerIdBlocks ids =
                 new ProducerIdBlocks(control, transport, requestIds, nodeId, () -> registeredEpoch(view, nodeId));
@@ -140,7 +138,7 @@ final class Handlers {
         handlers.add(new FindCoordinatorHandler(view, topics, offsets(config), transactions(config), shares(config)));
         handlers.addAll(TransactionApis.handlers(coordination.transactions(), ids, view, topics, offsets(config)));
         handlers.add(new MetadataHandler(
-                view, waits, new AutoTopics(config.get(ReplicationKeys.AUTO_CREATE_TOPICS), forwarder), nodeId));
+                view, new AutoTopics(config.get(ReplicationKeys.AUTO_CREATE_TOPICS), forwarder), nodeId));
         handlers.add(new DescribeClusterHandler(view, nodeId));
         handlers.add(new DescribeTopicPartitionsHandler(view, config.get(ReplicationKeys.DESCRIBED_PARTITIONS)));
         handlers.add(new DescribeConfigsHandler(view, topicConfigs, levels, nodeId));

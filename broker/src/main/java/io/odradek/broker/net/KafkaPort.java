@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +54,7 @@ public final class KafkaPort implements AutoCloseable {
     private final ConnectionPace pace = new ConnectionPace();
     private final AddressPace addresses = new AddressPace();
     private final Reserve reserve = new Reserve();
+    private final StartupGate gate = new StartupGate();
     private final List<Channel> listening = new ArrayList<>();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
@@ -75,6 +77,12 @@ public final class KafkaPort implements AutoCloseable {
                 new QuietLog(LOG));
         metrics.watch(context.memory()::used, context.answers()::used);
         this.limits = new ConnectionLimits(settings.connectionsMax(), settings.connectionsPerAddressMax());
+    }
+
+    /** Reads nothing from new connections, not even credentials, until {@code ready} completes. */
+    public void holdConnectionsUntil(CompletableFuture<Void> ready) {
+        gate.close();
+        var _ = ready.thenRun(gate::open);
     }
 
     /** New limits of connections, in all and from one address; those that are open stay. */
@@ -244,6 +252,14 @@ public final class KafkaPort implements AutoCloseable {
                 return;
             }
             Peer peer = new Peer(remote.getAddress().getHostAddress(), remote.getPort(), listener);
+            connections.add(channel);
+            gate.enter(channel, () -> serve(channel, remote, peer), () -> {
+                context.rejected(peer, "this broker has no metadata yet; it needs a majority of the controllers");
+                var _ = channel.close();
+            });
+        }
+
+        private void serve(SocketChannel channel, InetSocketAddress remote, Peer peer) {
             long early = addresses.connected(remote.getAddress(), System.nanoTime());
             if (early > 0) {
                 context.rejected(peer, "connection_creation_rate of its address is exceeded");
@@ -263,7 +279,7 @@ public final class KafkaPort implements AutoCloseable {
                 guest.enter();
                 dispatcher = new RequestDispatcher(handlers, guest);
             }
-            connections.add(channel);
+
             Authentication authentication = new Authentication(mechanisms, InstantSource.system());
             if (tls != null) {
                 channel.pipeline()

@@ -136,7 +136,7 @@ final class EveryVersionTest {
                 new InternalTopics.Plan("__share_group_state", 50, 3, false, Map.of(), "key")));
         all.addAll(TransactionApis.handlers(
                 transactions, new ProducerIdBlocks(shard, transport, ids, 1, () -> 1L), view, topics, offsets));
-        all.add(new MetadataHandler(view, waits, new AutoTopics(true, forwarder), 1));
+        all.add(new MetadataHandler(view, new AutoTopics(true, forwarder), 1));
         all.add(new DescribeClusterHandler(view, 1));
         all.add(new DescribeTopicPartitionsHandler(view, 100));
         all.add(new DescribeConfigsHandler(view, TopicConfigs.ofBroker(config.given(), 1), new FixedLevels(), 1));

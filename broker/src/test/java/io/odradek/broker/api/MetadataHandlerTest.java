@@ -53,7 +53,6 @@ final class MetadataHandlerTest {
         ImageWaits waits = new ImageWaits(shard, view);
         return new MetadataHandler(
                 view,
-                waits,
                 new AutoTopics(autoCreate, new Forwarder(transport, waits, new RequestIds(new UUID(7, 7)), 1000)),
                 1);
     }
@@ -221,19 +220,20 @@ final class MetadataHandlerTest {
     }
 
     @Test
-    void aBrokerThatKnowsNothingYetWaitsForItsFirstImage() {
-        MetadataView blank = new MetadataView();
-        ImageWaits waits = new ImageWaits(shard, blank);
-        MetadataHandler early = new MetadataHandler(
-                blank,
-                waits,
-                new AutoTopics(true, new Forwarder(transport, waits, new RequestIds(new UUID(7, 7)), 1000)),
-                1);
-        Ask ask = Ask.of(early, 12, all());
-        shard.run();
-        assertTrue(ask.replies.isEmpty());
-        blank.publish(ImageDelta.between(ClusterImage.EMPTY, view.current()));
-        shard.run();
-        assertEquals(1, ((MetadataResponse) ask.replies.getFirst()).topics().size());
+    void onlyABrokerWithCurrentMetadataDeniesATopic() {
+        var request = MetadataRequest.builder()
+                .topics(List.of(MetadataRequest.MetadataRequestTopic.builder()
+                        .name("created-since")
+                        .build()))
+                .build();
+        for (boolean current : List.of(true, false)) {
+            Ask ask = Ask.of(new StaleMetadataHandler<>(handler(false), () -> current), 12, request);
+            assertEquals(
+                    current ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.LEADER_NOT_AVAILABLE,
+                    ErrorCode.forCode(((MetadataResponse) ask.replies.getFirst())
+                            .topics()
+                            .getFirst()
+                            .errorCode()));
+        }
     }
 }

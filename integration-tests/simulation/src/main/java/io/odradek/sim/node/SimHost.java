@@ -1,6 +1,7 @@
 package io.odradek.sim.node;
 
 import io.odradek.broker.app.BrokerCore;
+import io.odradek.broker.app.MetadataCatchUp;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
 import io.odradek.broker.replica.HostLimits;
@@ -402,7 +403,9 @@ public final class SimHost {
                             this::fatal));
             broker = opened;
             incarnations.add(opened.incarnationId());
-            world.streams().listen(id(), process, KafkaPort.SERVICE, new KafkaPort(opened.handlers(), shards));
+            var port = new KafkaPort(opened.handlers(), shards);
+            var _ = MetadataCatchUp.of(opened.view(), id(), opened.incarnationId())
+                    .thenRun(() -> world.streams().listen(id(), process, KafkaPort.SERVICE, port));
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
         }
 

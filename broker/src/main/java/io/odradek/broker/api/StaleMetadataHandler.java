@@ -1,0 +1,98 @@
+package io.odradek.broker.api;
+
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.HandlerInFront;
+import io.odradek.broker.net.HandlerRegistry;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.broker.net.ResponderInFront;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.DescribeConfigsResponse;
+import io.odradek.wire.message.DescribeTopicPartitionsResponse;
+import io.odradek.wire.message.MetadataResponse;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps a broker that has lost contact with the controllers from denying a topic, which may have been created since.
+ * Clients get the retriable LEADER_NOT_AVAILABLE instead: librdkafka fails all records of a topic that is reported unknown.
+ *
+ * @param current whether the broker's metadata is current; called on any thread
+ */
+public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, BooleanSupplier current)
+        implements HandlerInFront<Q> {
+    /** In the other APIs that a broker answers itself, clients react to an unknown topic by requesting Metadata. */
+    private static final Set<ApiKey> LOOKUPS =
+            Set.of(ApiKey.METADATA, ApiKey.DESCRIBE_TOPIC_PARTITIONS, ApiKey.DESCRIBE_CONFIGS);
+
+    private static final short UNAVAILABLE = ErrorCode.LEADER_NOT_AVAILABLE.code();
+
+    public static HandlerRegistry around(HandlerRegistry all, BooleanSupplier current) {
+        return all.with(
+                handler -> LOOKUPS.contains(handler.key()) ? new StaleMetadataHandler<>(handler, current) : handler);
+    }
+
+    @Override
+    public void handle(RequestContext context, Q request, Responder responder) {
+        behind.handle(context, request, new ResponderInFront() {
+            @Override
+            public Responder behind() {
+                return responder;
+            }
+
+            @Override
+            public void reply(Response response) {
+                responder.reply(current.getAsBoolean() ? response : withoutDenials(response));
+            }
+
+            @Override
+            public void noReply() {
+                responder.noReply();
+            }
+        });
+    }
+
+    private static Response withoutDenials(Response response) {
+        return switch (response) {
+            case MetadataResponse it ->
+                it.toBuilder()
+                        .topics(it.topics().stream()
+                                .map(topic -> denies(topic.errorCode())
+                                        ? topic.toBuilder()
+                                                .errorCode(UNAVAILABLE)
+                                                .build()
+                                        : topic)
+                                .toList())
+                        .build();
+            case DescribeTopicPartitionsResponse it ->
+                it.toBuilder()
+                        .topics(it.topics().stream()
+                                .map(topic -> denies(topic.errorCode())
+                                        ? topic.toBuilder()
+                                                .errorCode(UNAVAILABLE)
+                                                .build()
+                                        : topic)
+                                .toList())
+                        .build();
+            case DescribeConfigsResponse it ->
+                it.toBuilder()
+                        .results(it.results().stream()
+                                .map(result -> denies(result.errorCode())
+                                        ? result.toBuilder()
+                                                .errorCode(UNAVAILABLE)
+                                                .errorMessage("This broker's metadata may be out of date; retry.")
+                                                .build()
+                                        : result)
+                                .toList())
+                        .build();
+            default -> response;
+        };
+    }
+
+    private static boolean denies(short error) {
+        return error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code() || error == ErrorCode.UNKNOWN_TOPIC_ID.code();
+    }
+}
