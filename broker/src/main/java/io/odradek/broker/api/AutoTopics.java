@@ -1,6 +1,7 @@
 package io.odradek.broker.api;
 
 import io.odradek.broker.api.Forwarder.Outcome;
+import io.odradek.broker.net.QuietLog;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -14,12 +15,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates topics because clients asked about them. Requests for the same topic at the same time
  * cause one creation; the others are told to ask again. Thread-safe.
  */
 public final class AutoTopics {
+    private static final QuietLog REFUSALS = new QuietLog(LoggerFactory.getLogger(AutoTopics.class));
     private static final short VERSION = 7;
     private static final long TIMEOUT_MS = 5_000;
     private static final int AT_ONCE_MAX = 1_000;
@@ -76,6 +79,13 @@ public final class AutoTopics {
                 && response instanceof CreateTopicsResponse created) {
             for (var topic : created.topics()) {
                 ErrorCode error = ErrorCode.forCode(topic.errorCode());
+                if (error == ErrorCode.POLICY_VIOLATION) {
+                    // A Metadata response has no field for the reason.
+                    REFUSALS.log(
+                            "Refused to create topic {} automatically: {}",
+                            topic.name(),
+                            String.valueOf(topic.errorMessage()));
+                }
                 // Somebody else was first: it is about to appear here too.
                 if (error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS) {
                     failures.put(topic.name(), error);

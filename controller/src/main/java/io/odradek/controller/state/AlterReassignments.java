@@ -36,10 +36,11 @@ public record AlterReassignments(boolean factorMayChange, List<Item> partitions)
         Draft draft = new Draft(view.image());
         Batch batch = new Batch(view);
         NewHomes homes = new NewHomes(view);
+        PartitionLimit limit = new PartitionLimit(view);
         while (results.size() < partitions.size() && !batch.full()) {
             Item item = partitions.get(results.size());
             try {
-                edit(view, draft, homes, item).record().ifPresent(record -> {
+                edit(view, draft, homes, limit, item).record().ifPresent(record -> {
                     draft.add(record);
                     batch.add(record);
                 });
@@ -54,7 +55,7 @@ public record AlterReassignments(boolean factorMayChange, List<Item> partitions)
                 : Decision.first(batch.records(), new Reply(sofar), v -> decide(v, new ArrayList<>(sofar)));
     }
 
-    private PartitionEdit edit(View view, Draft draft, NewHomes homes, Item item) throws Refusal {
+    private PartitionEdit edit(View view, Draft draft, NewHomes homes, PartitionLimit limit, Item item) throws Refusal {
         String name = item.topic() + "-" + item.partition();
         Optional<TopicImage> topic = draft.image().topic(item.topic());
         if (topic.isEmpty()
@@ -85,6 +86,7 @@ public record AlterReassignments(boolean factorMayChange, List<Item> partitions)
         List<Integer> all = new ArrayList<>(target);
         all.addAll(removing);
         Reassignments.mayDropTo(view, name, now, all, unclean);
+        limit.reserve(List.of(target.stream().filter(id -> !now.isReplica(id)).toList()));
         return edit.replicas(all, adding, removing).beginIn(homes);
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.TokenSecret;
+import io.odradek.controller.image.config.LimitKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.SecurityKeys;
 import java.util.Collections;
@@ -75,6 +76,11 @@ public record ControllerSettings(
 
     public int numPartitions() {
         return ReplicationKeys.NUM_PARTITIONS.in(staticConfigs);
+    }
+
+    /** Unlimited unless set: the process fills in the default, because only it knows its heap. */
+    long brokerPartitionsMax() {
+        return LimitKeys.PARTITIONS.in(staticConfigs, Long.MAX_VALUE);
     }
 
     int replicationFactor() {

@@ -23,6 +23,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
     Decision<List<Result>> decide(View view) {
         Draft draft = new Draft(view.image());
         NewHomes homes = new NewHomes(view);
+        PartitionLimit limit = new PartitionLimit(view);
         Set<String> seen = new HashSet<>();
         List<Result> results = new ArrayList<>();
         int left = ControllerSettings.PARTITIONS_PER_REQUEST_MAX;
@@ -31,7 +32,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
                 if (!seen.add(item.topic())) {
                     throw new Refusal(ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' is named twice.");
                 }
-                left -= add(view, draft, homes, item, left);
+                left -= add(view, draft, homes, limit, item, left);
                 results.add(new Result(item.topic(), ApiError.NONE));
             } catch (Refusal refusal) {
                 results.add(new Result(item.topic(), refusal.error()));
@@ -40,7 +41,8 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         return validateOnly ? Decision.reply(results) : Decision.of(draft.records(), results);
     }
 
-    private static int add(View view, Draft draft, NewHomes homes, Item item, int left) throws Refusal {
+    private static int add(View view, Draft draft, NewHomes homes, PartitionLimit limit, Item item, int left)
+            throws Refusal {
         TopicImage topic = draft.image()
                 .topic(item.topic())
                 .orElseThrow(() -> new Refusal(
@@ -58,6 +60,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         List<List<Integer>> replicas = item.assignments().isEmpty()
                 ? ReplicaPlacement.of(view).place(present, added, factor)
                 : manual(view, item, present, added, factor);
+        limit.reserve(replicas);
         List<MetadataRecord> records = new ArrayList<>();
         for (int i = 0; i < added; i++) {
             records.add(

@@ -3,6 +3,7 @@ package io.odradek.controller.state;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
@@ -47,6 +48,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
     Decision<List<Result>> decide(View view) {
         Draft draft = new Draft(view.image());
         NewHomes homes = new NewHomes(view);
+        PartitionLimit limit = new PartitionLimit(view);
         TopicNames names = new TopicNames(view.image());
         ShownConfigs shown = new ShownConfigs(view.settings());
         Set<String> seen = new HashSet<>();
@@ -68,6 +70,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                         view,
                         draft,
                         homes,
+                        limit,
                         names,
                         shown,
                         topic,
@@ -89,6 +92,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
             View view,
             Draft draft,
             NewHomes homes,
+            PartitionLimit limit,
             TopicNames names,
             ShownConfigs shown,
             NewTopic topic,
@@ -102,6 +106,10 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
         }
         ConfigRules.validateTopic(topic.name(), configs);
         List<List<Integer>> replicas = replicas(view, topic, partitionsLeft);
+        // Groups and transactions must work in a cluster that is at the limit.
+        if (!CoordinatorTopics.has(topic.name())) {
+            limit.reserve(replicas);
+        }
         UUID id = randomId(view.random());
         List<MetadataRecord> records = new ArrayList<>();
         records.add(Records.topic(topic.name(), id));

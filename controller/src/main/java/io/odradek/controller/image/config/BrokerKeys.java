@@ -26,6 +26,7 @@ public final class BrokerKeys {
         chapters.put("Access by tokens (OAUTHBEARER)", BearerKeys.ALL);
         chapters.put("TLS", TlsKeys.ALL);
         chapters.put("Quotas of clients", QuotaKeys.ALL);
+        chapters.put("Limits on what clients create", LimitKeys.ALL);
         chapters.put("Logs", LogKeys.ALL);
         chapters.put("Compaction", CleanerKeys.ALL);
         chapters.put("Topics and replication", ReplicationKeys.ALL);

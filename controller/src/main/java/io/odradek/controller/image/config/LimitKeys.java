@@ -1,0 +1,52 @@
+package io.odradek.controller.image.config;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Limits on the state that clients create. Their defaults are derived from the heap. */
+public final class LimitKeys {
+    /** What a node needs before it holds any state. */
+    private static final long BASE_HEAP_BYTES = 16 << 20;
+
+    private LimitKeys() {}
+
+    /** A key that defaults to the usable heap divided by {@code heapDivisor}. */
+    public record Limit(ConfigKey<Long> key, int heapDivisor) {
+        public long in(Map<String, String> given, long heapBytes) {
+            long usable = Math.max(heapBytes - BASE_HEAP_BYTES, heapBytes / 4);
+            return key.byDefault(Long.toString(usable / heapDivisor)).in(given);
+        }
+    }
+
+    public static final Limit GROUPS = bytes("group.coordinator.state.max.bytes", 8, "groups and committed offsets");
+    public static final Limit MEMBERS = bytes("group.coordinator.members.max.bytes", 12, "members of groups");
+    public static final Limit TRANSACTIONS = bytes("transaction.coordinator.state.max.bytes", 24, "transactional ids");
+    public static final Limit SHARES = bytes("share.coordinator.state.max.bytes", 32, "share partitions");
+    public static final Limit PRODUCERS = bytes("producer.state.max.bytes", 12, "the producer ids of all replicas");
+    public static final Limit PARTITIONS = limit(
+            "max.broker.partitions",
+            20 << 10,
+            "Most replicas that the controller assigns to one broker. Unless set, one per 20 KiB of the controller's heap.");
+
+    static final List<ConfigKey<?>> ALL =
+            List.of(GROUPS.key(), MEMBERS.key(), TRANSACTIONS.key(), SHARES.key(), PRODUCERS.key(), PARTITIONS.key());
+
+    /** The static configs of a controller with that heap: {@code given}, with the partition limit filled in. */
+    public static Map<String, String> withPartitionLimit(Map<String, String> given, long heapBytes) {
+        Map<String, String> configs = new TreeMap<>(given);
+        configs.put(PARTITIONS.key().name(), Long.toString(PARTITIONS.in(given, heapBytes)));
+        return configs;
+    }
+
+    private static Limit bytes(String name, int heapDivisor, String state) {
+        return limit(
+                name,
+                heapDivisor,
+                "Most heap that a broker uses for %s. Unless set, 1/%d of the heap.".formatted(state, heapDivisor));
+    }
+
+    private static Limit limit(String name, int heapDivisor, String doc) {
+        return new Limit(ConfigKey.ofOptionalLong(name, 1, doc).with(ConfigKey.Trait.OWN), heapDivisor);
+    }
+}

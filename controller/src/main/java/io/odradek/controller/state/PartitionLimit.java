@@ -1,0 +1,41 @@
+package io.odradek.controller.state;
+
+import io.odradek.controller.image.config.LimitKeys;
+import io.odradek.wire.api.ErrorCode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Enforces {@code max.broker.partitions} on new replicas. Confined to one decision. */
+final class PartitionLimit {
+    private final PartitionIndex index;
+    private final long max;
+    private final Map<Integer, Integer> reserved = new HashMap<>();
+
+    PartitionLimit(View view) {
+        this.index = view.index();
+        this.max = view.settings().brokerPartitionsMax();
+    }
+
+    /** Counts the new replicas of some partitions: all of them, or none if a broker would exceed the limit. */
+    void reserve(List<List<Integer>> partitions) throws Refusal {
+        Map<Integer, Integer> added = new TreeMap<>();
+        partitions.forEach(replicas -> replicas.forEach(broker -> added.merge(broker, 1, Integer::sum)));
+        for (Map.Entry<Integer, Integer> entry : added.entrySet()) {
+            int broker = entry.getKey();
+            int total = index.of(broker).size() + reserved.getOrDefault(broker, 0) + entry.getValue();
+            if (total > max) {
+                throw new Refusal(
+                        ErrorCode.POLICY_VIOLATION,
+                        "Broker %d would host %d partitions, more than %s=%d. Delete or reassign partitions, or raise the heap or that setting on the controllers."
+                                .formatted(
+                                        broker,
+                                        total,
+                                        LimitKeys.PARTITIONS.key().name(),
+                                        max));
+            }
+        }
+        added.forEach((broker, count) -> reserved.merge(broker, count, Integer::sum));
+    }
+}
