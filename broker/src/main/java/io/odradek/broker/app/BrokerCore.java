@@ -4,6 +4,7 @@ import io.odradek.broker.api.DataApis;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.LogDirs;
 import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.coordinator.CoordinatorBudgets;
 import io.odradek.broker.coordinator.GroupConfig;
 import io.odradek.broker.coordinator.ShareConfig;
 import io.odradek.broker.coordinator.TransactionConfig;
@@ -132,12 +133,16 @@ public final class BrokerCore {
                 ground.fatal());
         this.configs = TopicConfigs.ofBroker(config.given(), plan.nodeId());
         this.replicas = openReplicas();
-        this.groups = openGroups();
-        this.transactions = openTransactions();
+        var budgets = CoordinatorBudgets.of(config, ground.limits().heapBytes());
+        this.groups = openGroups(budgets);
+        this.transactions = openTransactions(budgets);
         this.shares = new HostedCoordinators<>(
                 new CoordinatorKind<>(
-                        CoordinatorTopics.SHARES, ShareCoordinator::new, CoordinatorRecord::readShare, true),
-                ShareConfig.runtime(config),
+                        CoordinatorTopics.SHARES,
+                        () -> new ShareCoordinator(budgets.shares().newAccount()),
+                        CoordinatorRecord::readShare,
+                        true),
+                budgets.fit(ShareConfig.runtime(config)),
                 replicas,
                 view,
                 ground.io());
@@ -194,31 +199,35 @@ public final class BrokerCore {
                 plan.controller() ? Optional.of(plan.metadataDir()) : Optional.empty());
     }
 
-    private HostedCoordinators<GroupCoordinator> openGroups() {
+    private HostedCoordinators<GroupCoordinator> openGroups(CoordinatorBudgets budgets) {
         GroupSettings settings = GroupConfig.settings(config);
         return new HostedCoordinators<>(
                 new CoordinatorKind<>(
                         GroupConfig.TOPIC,
                         () -> new GroupCoordinator(
-                                settings, new SplittableRandom(ground.random().nextLong()), groupEvents),
+                                settings,
+                                new SplittableRandom(ground.random().nextLong()),
+                                groupEvents,
+                                budgets.newGroupMemory()),
                         CoordinatorRecord::readGroup,
                         false),
-                GroupConfig.runtime(config),
+                budgets.fit(GroupConfig.runtime(config)),
                 replicas,
                 view,
                 ground.io());
     }
 
-    private HostedCoordinators<TransactionCoordinator> openTransactions() {
+    private HostedCoordinators<TransactionCoordinator> openTransactions(CoordinatorBudgets budgets) {
         TransactionSettings settings = TransactionConfig.settings(config);
         MarkerSender markers = new MarkerSender(replicas, view, plan.nodeId());
         HostedCoordinators<TransactionCoordinator> coordinators = new HostedCoordinators<>(
                 new CoordinatorKind<>(
                         CoordinatorTopics.TRANSACTIONS,
-                        () -> new TransactionCoordinator(settings, markers),
+                        () -> new TransactionCoordinator(
+                                settings, markers, budgets.transactions().newAccount()),
                         CoordinatorRecord::readTransaction,
                         false),
-                TransactionConfig.runtime(config),
+                budgets.fit(TransactionConfig.runtime(config)),
                 replicas,
                 view,
                 ground.io());

@@ -5,6 +5,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
 import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerNode;
+import io.odradek.controller.image.config.LimitKeys;
 import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.state.Patience;
@@ -65,7 +66,8 @@ final class ControllerRole {
                             directory,
                             config.get(NodeKeys.ELECTION_TIMEOUT_MS),
                             new Patience(config.get(NodeKeys.SESSION_TIMEOUT_MS), config.suspectTimeoutMs()),
-                            config.given(),
+                            LimitKeys.withPartitionLimit(
+                                    config.given(), Runtime.getRuntime().maxMemory()),
                             users(disk, plan.metadataDir()),
                             imported(disk, plan.metadataDir())),
                     disk,

@@ -54,6 +54,9 @@ final class SharePartition implements StateWriter.Listener {
     private long timerMs;
     private boolean ended;
 
+    /** The coordinator had no memory for this share partition. Reported to one fetch per attempt, so clients do not spin. */
+    private boolean overLimit;
+
     /**
      * @param ready what this broker has of it from when it followed, if anything
      * @param gone told when it has ended
@@ -81,6 +84,10 @@ final class SharePartition implements StateWriter.Listener {
     private void loaded(ShareCoordinator.Outcome outcome) {
         if (!check()) {
             return;
+        }
+        overLimit = outcome.error() == ErrorCode.POLICY_VIOLATION;
+        if (overLimit && !waiting.isEmpty()) {
+            waiting.removeFirst().wake(partition);
         }
         ShareState kept = outcome.state();
         if (ready != null && outcome.error() == ErrorCode.NONE) {
@@ -167,6 +174,10 @@ final class SharePartition implements StateWriter.Listener {
         if (takers.add(taker) && deliveries != null) {
             // An operator may have moved the group since its last members were here.
             deliveries.confirm();
+        }
+        if (overLimit) {
+            overLimit = false;
+            return Taken.failed(ErrorCode.POLICY_VIOLATION);
         }
         Taken taken = deliveries == null ? Taken.NOTHING : deliveries.take(taker.member(), want, rules);
         if (taken.error() == ErrorCode.NONE && taken.acquired().isEmpty()) {

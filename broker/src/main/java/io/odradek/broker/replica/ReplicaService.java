@@ -120,7 +120,7 @@ public final class ReplicaService implements MetadataListener {
                     shard, ground, each, store, isr, conversions, throttles, replicaReports, integrityStats));
         }
         this.cleaner = new LogCleaner(
-                CleanerSettings.of(topics.configs(), ClusterImage.EMPTY),
+                CleanerSettings.of(topics.configs(), ClusterImage.EMPTY).fit(settings.heapBytes()),
                 shards,
                 replicas.stream().map(ShardReplicas::compaction).toList(),
                 control,
@@ -293,7 +293,7 @@ public final class ReplicaService implements MetadataListener {
     private void configure(ClusterImage image) {
         throttles.configure(topics.configs(), image);
         long pause = cleaner.backoffNanos();
-        cleaner.configure(CleanerSettings.of(topics.configs(), image));
+        cleaner.configure(CleanerSettings.of(topics.configs(), image).fit(settings.heapBytes()));
         if (cleaner.backoffNanos() != pause) {
             clean();
         }

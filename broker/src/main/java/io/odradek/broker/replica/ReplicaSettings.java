@@ -1,11 +1,13 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.replica.follow.FetchSettings;
 import io.odradek.broker.replica.repair.Scrubbing;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.ReplicaRules;
 import io.odradek.controller.image.config.FlushPolicy;
+import io.odradek.controller.image.config.LimitKeys;
 import io.odradek.controller.image.config.LogKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.log.journal.JournalConfig;
@@ -24,6 +26,8 @@ import java.util.concurrent.TimeUnit;
  * @param scrubbing how records are read again to find what a disk changed
  * @param openLogsMax how many logs may keep their files open when nobody needs them
  * @param recentBytes how much of what was written last is taken to be in the page cache
+ * @param producerBudget for producer state; one for all shards
+ * @param heapBytes the maximum size of the Java heap
  */
 public record ReplicaSettings(
         ReplicaRules rules,
@@ -37,6 +41,8 @@ public record ReplicaSettings(
         Scrubbing scrubbing,
         int openLogsMax,
         long recentBytes,
+        HeapBudget producerBudget,
+        long heapBytes,
         JournalConfig journal,
         long quarantineRetentionMs) {
     /** A log has its newest records' file open, and two indexes. */
@@ -59,6 +65,8 @@ public record ReplicaSettings(
                 scrubbing.among(shards),
                 openLogsMax / shards + 1,
                 recentBytes / shards,
+                producerBudget,
+                heapBytes,
                 journal,
                 quarantineRetentionMs);
     }
@@ -94,6 +102,8 @@ public record ReplicaSettings(
                 Scrubbing.of(config),
                 (int) Math.min(limits.openFiles() / 2 / FILES_PER_LOG, Integer.MAX_VALUE),
                 limits.memoryBytes() / RECENT_MEMORY_PART,
+                HeapBudget.of(LimitKeys.PRODUCERS, config.given(), limits.heapBytes()),
+                limits.heapBytes(),
                 new JournalConfig(
                         rules.durability() == Durability.SYNC ? config.get(LogKeys.JOURNAL_BYTES) : 0,
                         incarnationId.getMostSignificantBits() ^ incarnationId.getLeastSignificantBits()),

@@ -109,6 +109,7 @@ public final class ShardReplicas {
         this.repairs = new Repairs(shard, settings.fetching().listener(), peers, integrity, stats);
         var shared = new HostedPartition.Shared(
                 new Newcomers(),
+                settings.producerBudget(),
                 new RecentWrites(settings.recentBytes()),
                 throttles.leading().part(loop),
                 traffic,
@@ -362,7 +363,7 @@ public final class ShardReplicas {
         for (AssignedPartition assigned : partitions.all()) {
             if (assigned.hosted != null) {
                 assigned.hosted.retain(() -> assigned.settings.retention());
-                assigned.hosted.log().expireProducers(shard.wallClockMs());
+                assigned.hosted.expireProducers();
             }
         }
     }

@@ -732,7 +732,12 @@ public final class PartitionLog {
 
     /** Forgets producers not heard of for {@code producer.id.expiration.ms}. */
     public void expireProducers(long nowMs) {
-        parts.producers.expire(nowMs, parts.config.producerIdExpirationMs());
+        parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastSeenMs);
+    }
+
+    /** Like {@link #expireProducers}, but by the timestamp of each producer's last batch, as Apache Kafka does. */
+    public void expireProducersByTimestamp(long nowMs) {
+        parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastTimestamp);
     }
 
     /**

@@ -83,6 +83,11 @@ final class ProducerEntry {
         return count == 0 ? -1 : batches[count - 1].lastOffset;
     }
 
+    /** The timestamp of its last batch; when it was last seen if that is unknown. */
+    long lastTimestamp() {
+        return count == 0 || batches[count - 1].timestamp < 0 ? lastSeenMs : batches[count - 1].timestamp;
+    }
+
     int lastOffsetDelta() {
         return count == 0 ? 0 : batches[count - 1].offsetDelta;
     }

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,8 +213,8 @@ final class ProducerStateTable {
     }
 
     /** Forgets producers not heard of for so long, unless a transaction of theirs is open. */
-    void expire(long nowMs, long expirationMs) {
-        entries.values().removeIf(e -> e.transactionStart() < 0 && nowMs - e.lastSeenMs() >= expirationMs);
+    void expire(long nowMs, long expirationMs, ToLongFunction<ProducerEntry> lastActiveMs) {
+        entries.values().removeIf(e -> e.transactionStart() < 0 && nowMs - lastActiveMs.applyAsLong(e) >= expirationMs);
         latest = null;
     }
 

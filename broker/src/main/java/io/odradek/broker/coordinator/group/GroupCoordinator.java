@@ -14,6 +14,7 @@ import io.odradek.broker.coordinator.group.offsets.OffsetTable;
 import io.odradek.broker.coordinator.group.share.ShareProtocol;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.coordinator.group.shared.GroupMemory;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.group.shared.Groups;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
@@ -73,9 +74,11 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     /** From this version on a commit can say the epoch of a member of the consumer protocol. */
     private static final short COMMIT_TELLS_EPOCH = 9;
 
-    private final Groups groups = new Groups();
+    private final GroupMemory memory;
+    private final RecordCharges charges;
+    private final Groups groups;
     private final Timers timers = new Timers();
-    private final OffsetTable offsets = new OffsetTable();
+    private final OffsetTable offsets;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
     private final ShareProtocol share;
@@ -89,10 +92,15 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     private final Consumer<GroupEvent> events;
 
     public GroupCoordinator(GroupSettings settings, RandomGenerator random) {
-        this(settings, random, _ -> {});
+        this(settings, random, _ -> {}, GroupMemory.unlimited());
     }
 
-    public GroupCoordinator(GroupSettings settings, RandomGenerator random, Consumer<GroupEvent> events) {
+    public GroupCoordinator(
+            GroupSettings settings, RandomGenerator random, Consumer<GroupEvent> events, GroupMemory memory) {
+        this.memory = memory;
+        this.charges = new RecordCharges(memory);
+        this.groups = new Groups(memory);
+        this.offsets = new OffsetTable(memory.state()::charge);
         this.events = events;
         this.classic = new ClassicProtocol(
                 settings.classic(), groups, timers, random, () -> events.accept(GroupEvent.CLASSIC_REBALANCE));
@@ -124,7 +132,9 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             streams.replay(record);
         } else if (!share.replay(record)) {
             offsets.replay(record);
+            return;
         }
+        charges.replay(record);
     }
 
     @Override
@@ -150,6 +160,7 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
 
     @Override
     public void loaded(ClusterImage image, Now now, Effects out) {
+        memory.activate(image);
         Effects replaying = replaying(out);
         for (String groupId : offsets.groupIds()) {
             if (groups.find(groupId) == null) {
@@ -161,6 +172,11 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
         share.loaded(image, now);
         streams.loaded(image, now, replaying);
         expiry.start(now);
+    }
+
+    @Override
+    public void unloaded() {
+        memory.close();
     }
 
     @Override
@@ -186,6 +202,8 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, Now now, Effects out) {
         step(to, out, why -> ClassicProtocol.joinRefusal(from, request, why), effects -> {
             checkGroupId(request.groupId());
+            groups.checkJoin(
+                    request.groupId(), request.memberId(), request.groupInstanceId(), request.size(from.apiVersion()));
             Group group = groups.find(request.groupId());
             switch (group) {
                 case null -> classic.joinGroup(null, from, request, to, now, effects);
@@ -216,6 +234,9 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     public void syncGroup(
             RequestOrigin from, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, Now now, Effects out) {
         step(to, out, ClassicProtocol::syncRefusal, effects -> {
+            if (!request.assignments().isEmpty()) {
+                memory.checkUpdate(request.groupId(), request.size(from.apiVersion()));
+            }
             switch (known(request.groupId())) {
                 case ClassicGroup it -> classic.syncGroup(it, from, request, to, now, effects);
                 case ConsumerGroup it -> consumer.syncGroup(it, request, to, now, effects);
@@ -318,9 +339,11 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     private Group committing(RequestOrigin from, OffsetCommitRequest request, Now now) {
         Group group = groups.find(request.groupId());
         if (group != null) {
+            memory.checkCommit(request.groupId(), false, commits.growthBytes(request, offsets));
             return group;
         }
         if (request.generationIdOrMemberEpoch() < 0) {
+            memory.checkCommit(request.groupId(), true, commits.growthBytes(request, offsets));
             return classic.create(request.groupId(), now);
         }
         throw new GroupException(

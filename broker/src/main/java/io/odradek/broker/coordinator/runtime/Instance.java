@@ -175,6 +175,8 @@ final class Instance<S extends ReplicatedState> {
     private void drop(Phase<S> next, ErrorCode why) {
         if (phase instanceof Phase.Loads<S>(Loading<S> loading)) {
             loading.cancel();
+        } else if (phase instanceof Phase.Serves<S>(S machine)) {
+            machine.unloaded();
         }
         // First, so that what an answer sets off finds nothing to ask.
         phase = next;

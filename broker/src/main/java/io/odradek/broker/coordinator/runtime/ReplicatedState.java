@@ -32,6 +32,9 @@ public interface ReplicatedState {
     /** The log's end was reached: from now on this instance decides. Deadlines begin here. */
     void loaded(ClusterImage image, Now now, Effects out);
 
+    /** This instance was {@link #loaded} and is now discarded. */
+    default void unloaded() {}
+
     void onMetadata(ClusterImage image, ImageDelta delta, Now now, Effects out);
 
     /** The monotonic milliseconds at which {@link #onTime} wants to be called; empty for never. */

@@ -40,6 +40,8 @@ public final class Timers {
         }
     }
 
+    private static final int CANCELLED_SLACK = 16;
+
     private final Map<Object, Timer> byKey = new HashMap<>();
     private final PriorityQueue<Timer> queue = new PriorityQueue<>();
     private long sequence;
@@ -62,6 +64,10 @@ public final class Timers {
         Timer fresh = new Timer(key, sequence++, deadlineMs, action);
         byKey.put(key, fresh);
         queue.add(fresh);
+        // A cancelled timer keeps its group or member on the heap, where no budget counts it any more.
+        if (queue.size() > 2 * byKey.size() + CANCELLED_SLACK) {
+            queue.removeIf(queued -> queued.cancelled);
+        }
     }
 
     public void cancel(Object key) {

@@ -3,6 +3,8 @@ package io.odradek.broker.coordinator.share;
 import io.odradek.broker.coordinator.runtime.Effects;
 import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.coordinator.runtime.ReplicatedState;
+import io.odradek.broker.limit.CoordinatorBudget;
+import io.odradek.broker.limit.Demand;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -35,7 +37,14 @@ public final class ShareCoordinator implements ReplicatedState {
     /** So many records and batches are loaded in some milliseconds. */
     private static final long LOG_WEIGHT_MIN = 10_000;
 
+    private static final long STATE_BYTES = 768;
+    private static final long SPAN_BYTES = 96;
+
+    /** More spans than this come from delayed records, which {@code group.share.max.delayed.records} limits. */
+    private static final int CHARGED_SPANS_MAX = 4_000;
+
     private final Map<ShareKey, KeptState> states = new LinkedHashMap<>();
+    private final CoordinatorBudget.Account memory;
     private ClusterImage image = ClusterImage.EMPTY;
     private int highestStateEpoch;
 
@@ -44,11 +53,21 @@ public final class ShareCoordinator implements ReplicatedState {
 
     private long restatedWeight;
 
+    /** Without a heap budget. */
+    public ShareCoordinator() {
+        this(CoordinatorBudget.unlimited());
+    }
+
+    public ShareCoordinator(CoordinatorBudget.Account memory) {
+        this.memory = memory;
+    }
+
     @Override
     public void replay(CoordinatorRecord record) {
         logWeight++;
         if (record.key() instanceof ShareSnapshotKey(String group, UUID topic, int partition)) {
             ShareKey key = new ShareKey(group, topic, partition);
+            long before = heapBytes(group, states.get(key));
             if (record.value() instanceof ShareSnapshotValue snapshot) {
                 states.put(key, new KeptState(snapshot, states.get(key)));
                 highestStateEpoch = Math.max(highestStateEpoch, snapshot.stateEpoch());
@@ -56,12 +75,15 @@ public final class ShareCoordinator implements ReplicatedState {
             } else {
                 states.remove(key);
             }
+            memory.charge(heapBytes(group, states.get(key)) - before);
         } else if (record.key() instanceof ShareUpdateKey(String group, UUID topic, int partition)
                 && record.value() instanceof ShareUpdateValue update) {
             // Without its snapshot it is from before the log's start; a later snapshot says all.
             @Nullable KeptState kept = states.get(new ShareKey(group, topic, partition));
             if (kept != null) {
+                long before = heapBytes(group, kept);
                 kept.replay(update);
+                memory.charge(heapBytes(group, kept) - before);
             }
             logWeight += update.stateBatches().size();
         }
@@ -70,9 +92,15 @@ public final class ShareCoordinator implements ReplicatedState {
     @Override
     public void loaded(ClusterImage current, Now now, Effects out) {
         image = current;
+        memory.activate(current);
         restatedWeight =
                 states.values().stream().mapToLong(kept -> 1 + kept.spans()).sum();
         dropDeletedTopics(out);
+    }
+
+    @Override
+    public void unloaded() {
+        memory.close();
     }
 
     @Override
@@ -142,6 +170,9 @@ public final class ShareCoordinator implements ReplicatedState {
             return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         if (!states.containsKey(key)) {
+            if (!admitNew(key)) {
+                return Outcome.refused(ErrorCode.POLICY_VIOLATION);
+            }
             begin(key, new ShareState(highestStateEpoch + 1, leaderEpoch, ShareState.UNBEGUN, List.of()), now, out);
         }
         int stateEpoch = Objects.requireNonNull(states.get(key)).stateEpoch();
@@ -180,6 +211,9 @@ public final class ShareCoordinator implements ReplicatedState {
         if (kept != null && stateEpoch != -1 && stateEpoch < kept.stateEpoch()) {
             return Outcome.refused(ErrorCode.FENCED_STATE_EPOCH);
         }
+        if (kept == null && !admitNew(key)) {
+            return Outcome.refused(ErrorCode.POLICY_VIOLATION);
+        }
         int epoch = stateEpoch == -1 ? highestStateEpoch + 1 : stateEpoch;
         long start = Math.max(ShareState.UNBEGUN, startOffset);
         begin(key, new ShareState(epoch, kept == null ? 0 : kept.leaderEpoch(), start, List.of()), now, out);
@@ -204,6 +238,20 @@ public final class ShareCoordinator implements ReplicatedState {
             return new Outcome(ErrorCode.NONE, kept.stateSince(mark), kept.mark());
         }
         return exists(key) ? FINE : Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    private boolean admitNew(ShareKey key) {
+        boolean fits = memory.allows(Demand.GROWTH, STATE_BYTES);
+        if (!fits) {
+            memory.refuse("a new share partition of group " + key.groupId());
+        }
+        return fits;
+    }
+
+    private static long heapBytes(String group, @Nullable KeptState kept) {
+        return kept == null
+                ? 0
+                : STATE_BYTES + 2L * group.length() + SPAN_BYTES * Math.min(kept.spans(), CHARGED_SPANS_MAX);
     }
 
     private boolean exists(ShareKey key) {

@@ -35,6 +35,9 @@ record Transaction(
         short version) {
 
     private static final short FLEXIBLE = 1;
+    private static final long ID_BYTES = 352;
+    private static final long TOPIC_BYTES = 192;
+    private static final long PARTITION_BYTES = 64;
 
     static Transaction fresh(long producerId, int timeoutMs, long nowMs) {
         return new Transaction(
@@ -66,6 +69,15 @@ record Transaction(
                 value.transactionStartTimestampMs(),
                 value.transactionLastUpdateTimestampMs(),
                 value.clientTransactionVersion());
+    }
+
+    /** An estimate of the heap that the coordinator needs for it. */
+    long heapBytes(String id) {
+        long bytes = ID_BYTES + 2L * id.length();
+        for (SortedSet<Integer> ofTopic : partitions.values()) {
+            bytes += TOPIC_BYTES + PARTITION_BYTES * ofTopic.size();
+        }
+        return bytes;
     }
 
     CoordinatorRecord record(String id) {

@@ -5,6 +5,8 @@ import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.coordinator.runtime.ReplicatedState;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.limit.CoordinatorBudget;
+import io.odradek.broker.limit.Demand;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -89,11 +91,19 @@ public final class TransactionCoordinator implements ReplicatedState {
     private final ReplyTo<MarkerOrder> markers;
     private final Map<String, Entry> entries = new HashMap<>();
     private final Timers timers = new Timers();
+    private final CoordinatorBudget.Account memory;
+
+    /** Without a heap budget. */
+    public TransactionCoordinator(TransactionSettings settings, ReplyTo<MarkerOrder> markers) {
+        this(settings, markers, CoordinatorBudget.unlimited());
+    }
 
     /**
      * @param markers told to write markers, when that is committed
      */
-    public TransactionCoordinator(TransactionSettings settings, ReplyTo<MarkerOrder> markers) {
+    public TransactionCoordinator(
+            TransactionSettings settings, ReplyTo<MarkerOrder> markers, CoordinatorBudget.Account memory) {
+        this.memory = memory;
         this.settings = settings;
         this.markers = markers;
     }
@@ -106,14 +116,23 @@ public final class TransactionCoordinator implements ReplicatedState {
             return;
         }
         if (record.value() instanceof TransactionLogValue value) {
-            entries.put(id, new Entry(Transaction.of(value)));
+            Transaction transaction = Transaction.of(value);
+            memory.charge(transaction.heapBytes(id));
+            release(id, entries.put(id, new Entry(transaction)));
         } else {
-            entries.remove(id);
+            release(id, entries.remove(id));
+        }
+    }
+
+    private void release(String id, @Nullable Entry entry) {
+        if (entry != null) {
+            memory.charge(-entry.now.heapBytes(id));
         }
     }
 
     @Override
     public void loaded(ClusterImage image, Now now, Effects out) {
+        memory.activate(image);
         entries.forEach((id, entry) -> {
             if (entry.now.state().isEnding()) {
                 mark(id, entry, out);
@@ -122,6 +141,11 @@ public final class TransactionCoordinator implements ReplicatedState {
             }
         });
         expireLater(now);
+    }
+
+    @Override
+    public void unloaded() {
+        memory.close();
     }
 
     @Override
@@ -140,6 +164,7 @@ public final class TransactionCoordinator implements ReplicatedState {
     }
 
     private void put(String id, Entry entry, Transaction next, Now now, Effects out) {
+        memory.charge(next.heapBytes(id) - entry.now.heapBytes(id));
         entry.now = next;
         out.append(next.record(id));
         watch(id, next, now);
@@ -199,6 +224,12 @@ public final class TransactionCoordinator implements ReplicatedState {
                 return;
             }
             Transaction fresh = Transaction.fresh(newId.getAsLong(), timeoutMs, now.wallMs());
+            if (!memory.allows(Demand.NEW, fresh.heapBytes(id))) {
+                memory.refuse("new transactional id " + id);
+                out.reply(to, Identity.refused(ErrorCode.POLICY_VIOLATION));
+                return;
+            }
+            memory.charge(fresh.heapBytes(id));
             Entry added = new Entry(fresh);
             entries.put(id, added);
             put(id, added, fresh, now, out);
@@ -454,6 +485,7 @@ public final class TransactionCoordinator implements ReplicatedState {
                     && transaction.state() != TransactionState.ONGOING
                     && now.wallMs() - transaction.updatedMs() >= settings.idExpirationMs();
             if (old) {
+                release(named.getKey(), named.getValue());
                 out.append(CoordinatorRecord.tombstone(new TransactionLogKey(named.getKey())));
             }
             return old;

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
  */
 public record CleanerSettings(int threads, long backoffNanos, long mapBytes, double loadFactor, double bytesPerSecond) {
 
+    private static final int MAP_HEAP_DIVISOR = 6;
+
     /** As of {@code image}: an administrator may change all of it at run time. */
     public static CleanerSettings of(TopicConfigs configs, ClusterImage image) {
         int threads =
@@ -27,6 +29,12 @@ public record CleanerSettings(int threads, long backoffNanos, long mapBytes, dou
                 configs.ofThisBroker(image, CleanerKeys.DEDUPE_BYTES) / shares,
                 configs.ofThisBroker(image, CleanerKeys.LOAD_FACTOR),
                 configs.ofThisBroker(image, CleanerKeys.BYTES_PER_SECOND) / shares);
+    }
+
+    /** The same with offset maps that fit the heap. A smaller map only takes more passes. */
+    public CleanerSettings fit(long heapBytes) {
+        long most = heapBytes / MAP_HEAP_DIVISOR / Math.max(1, threads);
+        return new CleanerSettings(threads, backoffNanos, Math.min(mapBytes, most), loadFactor, bytesPerSecond);
     }
 
     /** How long to rest after so many bytes were read, and at most as many written. */

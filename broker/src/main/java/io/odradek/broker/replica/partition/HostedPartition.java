@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.IsrAnswer;
@@ -43,6 +44,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
      */
     public record Shared(
             Newcomers newcomers,
+            HeapBudget producerBudget,
             RecentWrites recentWrites,
             ShardThrottle throttle,
             ShardTraffic traffic,
@@ -72,6 +74,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     private final PartitionCleaning compaction;
     private final PartitionTransactions transactions;
     private final OwnLeadership leadership;
+    private final ProducerLimit producers;
     private long newsWatermark;
     private long newsStable;
     private long newsEnd;
@@ -95,6 +98,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         this.shared = shared;
         this.key = key;
         this.log = log;
+        this.producers = new ProducerLimit(shared.producerBudget(), log);
         this.replica = new PartitionReplica(shard.rules(), shard.brokers(), new LogView(log), watermark);
         this.access = new PartitionAccess(key, topic, replica, log);
         log.whenUnusable(this::unusable);
@@ -202,6 +206,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
 
     /** After every step of the rules: does what follows from it. */
     void settle() {
+        producers.update();
         acks.settle();
         if (!deletions.isEmpty() && replica.isLeader()) {
             deletions.reached(replica.lowWatermark());
@@ -275,7 +280,13 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
 
     /** Not before what belongs before it, and what waited for admission with it is written. */
     private void writeInOrder(AppendBatch batch, AppendBatch.Item item) {
-        if (shared.newcomers().defers(key, item.records(), log::lastSequence)) {
+        if (!producers.admits(item.records())) {
+            String message = shared.producerBudget().refuse("a new producer id in " + topic() + "-" + key.partition());
+            traffic.refused(ErrorCode.POLICY_VIOLATION, item.records().remaining());
+            batch.answer(
+                    item.index(),
+                    AppendAnswer.refused(ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
+        } else if (shared.newcomers().defers(key, item.records(), log::lastSequence)) {
             batch.answer(item.index(), refusal(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         } else {
             write(batch, item);
@@ -496,6 +507,12 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         }
     }
 
+    /** Forgets the producers that were idle for {@code producer.id.expiration.ms}. */
+    public void expireProducers() {
+        log.expireProducers(shard.wallClockMs());
+        producers.update();
+    }
+
     private void advanceLogStart(long start) throws LogException {
         if (start <= log.logStartOffset()) {
             return;
@@ -518,6 +535,9 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
             return false;
         }
         used();
+        if (!inSync) {
+            producers.catchingUp(shard.wallClockMs());
+        }
         traffic.copied(batches.remaining());
         long now = shard.now();
         tail.grew(endBefore, batches.remaining(), now);
@@ -674,6 +694,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
             shared.traffic().leave(topic());
         }
         closed = true;
+        producers.close();
         roleEnded();
         watches.releaseAll();
         delay.close();

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group;
 
+import io.odradek.broker.coordinator.group.shared.GroupMemory;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.Effects;
@@ -12,6 +13,7 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ final class TestCoordinator {
     }
 
     private final GroupSettings settings;
+    private final Supplier<GroupMemory> memory;
     private final List<CoordinatorRecord> log = new ArrayList<>();
     private final List<Step<?>> waiting = new ArrayList<>();
     private int committed;
@@ -54,8 +57,13 @@ final class TestCoordinator {
     }
 
     TestCoordinator(GroupSettings settings) {
+        this(settings, GroupMemory::unlimited);
+    }
+
+    TestCoordinator(GroupSettings settings, Supplier<GroupMemory> memory) {
+        this.memory = memory;
         this.settings = settings;
-        this.coordinator = new GroupCoordinator(settings, new Random(1));
+        this.coordinator = new GroupCoordinator(settings, new Random(1), _ -> {}, memory.get());
         coordinator.loaded(image, now(), effects);
         settle();
     }
@@ -118,7 +126,8 @@ final class TestCoordinator {
         log.subList(committed, log.size()).clear();
         waiting.clear();
         commits = true;
-        coordinator = new GroupCoordinator(settings, new Random(nowMs));
+        coordinator.unloaded();
+        coordinator = new GroupCoordinator(settings, new Random(nowMs), _ -> {}, memory.get());
         log.forEach(coordinator::replay);
         coordinator.loaded(image, now(), effects);
         settle();

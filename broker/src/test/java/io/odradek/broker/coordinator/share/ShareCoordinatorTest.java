@@ -11,6 +11,8 @@ import io.odradek.broker.coordinator.runtime.Effects;
 import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.share.Delivery.State;
+import io.odradek.broker.limit.CoordinatorBudget;
+import io.odradek.broker.limit.HeapBudget;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -39,6 +41,23 @@ final class ShareCoordinatorTest {
     private final ShareCoordinator coordinator = load(IMAGE);
     private final int stateEpoch =
             coordinator.read(KEY, 1, NO_MARK, NOW, out).state().stateEpoch();
+
+    @Test
+    void onlyNewSharePartitionsAreRefusedUntilOthersAreDeleted() {
+        var limited = new ShareCoordinator(new CoordinatorBudget(new HeapBudget("limit", 1_000), "").newAccount());
+        log.forEach(limited::replay);
+        limited.loaded(IMAGE, NOW, out);
+        var other = new ShareKey("others", KEY.topicId(), 0);
+        assertEquals(
+                ErrorCode.POLICY_VIOLATION,
+                limited.read(other, 1, NO_MARK, NOW, out).error());
+        assertEquals(
+                ErrorCode.POLICY_VIOLATION,
+                limited.initialize(other, -1, 0, NOW, out).error());
+        assertEquals(ErrorCode.NONE, limited.read(KEY, 2, NO_MARK, NOW, out).error());
+        limited.delete(KEY, out);
+        assertEquals(ErrorCode.NONE, limited.read(other, 1, NO_MARK, NOW, out).error());
+    }
 
     @Test
     void aLeaderThatReadsFencesThoseBeforeItAlsoAfterAFailover() {

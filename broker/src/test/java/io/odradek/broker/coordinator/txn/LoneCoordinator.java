@@ -3,6 +3,8 @@ package io.odradek.broker.coordinator.txn;
 import io.odradek.broker.coordinator.runtime.Effects;
 import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.limit.CoordinatorBudget;
+import io.odradek.broker.limit.HeapBudget;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -57,6 +59,7 @@ final class LoneCoordinator {
             to.send(answer);
         }
     };
+    final HeapBudget budget = new HeapBudget("limit", 1 << 20);
     private TransactionCoordinator machine;
     private long nextId = 1000;
     long nowMs = 1_000_000;
@@ -74,17 +77,20 @@ final class LoneCoordinator {
     }
 
     private TransactionCoordinator machine() {
-        return new TransactionCoordinator(settings, new ReplyTo<>() {
-            @Override
-            public void send(MarkerOrder order) {
-                orders.add(order);
-            }
+        return new TransactionCoordinator(
+                settings,
+                new ReplyTo<>() {
+                    @Override
+                    public void send(MarkerOrder order) {
+                        orders.add(order);
+                    }
 
-            @Override
-            public void fail(ErrorCode why) {
-                throw new AssertionError(why);
-            }
-        });
+                    @Override
+                    public void fail(ErrorCode why) {
+                        throw new AssertionError(why);
+                    }
+                },
+                new CoordinatorBudget(budget, "").newAccount());
     }
 
     Now now() {
@@ -94,6 +100,7 @@ final class LoneCoordinator {
     /** Another broker takes over: it knows what was committed. */
     void failOver() {
         orders.clear();
+        machine.unloaded();
         machine = machine();
         log.forEach(machine::replay);
         machine.loaded(ClusterImage.EMPTY, now(), effects);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ public final class ClassicGroup implements Group {
     private long stateSinceMs;
     private int joined;
     private boolean inLog;
+    private long memberBytes;
+    private LongConsumer account = _ -> {};
     private @Nullable Subscriptions subscriptions;
 
     /** While it prepares its first generation since it was empty: since when members gather. */
@@ -233,7 +236,7 @@ public final class ClassicGroup implements Group {
         if (member.join != null) {
             joined++;
         }
-        pending.remove(member.id());
+        removePending(member.id());
         support(member, 1);
         someoneCame = true;
     }
@@ -274,7 +277,25 @@ public final class ClassicGroup implements Group {
         support(member, 1);
     }
 
+    void assign(ClassicMember member, ByteBuffer assignment) {
+        charge((long) assignment.remaining() - member.assignment().remaining());
+        member.assign(assignment);
+    }
+
+    @Override
+    public void chargeMembersTo(LongConsumer next) {
+        account.accept(-memberBytes);
+        account = next;
+        account.accept(memberBytes);
+    }
+
+    private void charge(long bytes) {
+        memberBytes += bytes;
+        account.accept(bytes);
+    }
+
     private void support(ClassicMember member, int change) {
+        charge(change * member.heapBytes());
         subscriptions = null;
         for (ClassicMember.Protocol own : member.protocols()) {
             supporters.merge(own.name(), change, Integer::sum);
@@ -405,7 +426,21 @@ public final class ClassicGroup implements Group {
 
     /** Members that were given an id and told to come back with it. */
     Set<String> pending() {
-        return pending;
+        return Collections.unmodifiableSet(pending);
+    }
+
+    void addPending(String memberId) {
+        if (pending.add(memberId)) {
+            charge(ClassicMember.baseBytes(memberId));
+        }
+    }
+
+    boolean removePending(String memberId) {
+        boolean removed = pending.remove(memberId);
+        if (removed) {
+            charge(-ClassicMember.baseBytes(memberId));
+        }
+        return removed;
     }
 
     /** Members of this generation that have not asked for their assignment. */
@@ -421,6 +456,11 @@ public final class ClassicGroup implements Group {
     @Override
     public int size() {
         return members.size();
+    }
+
+    @Override
+    public boolean hasMember(String memberId, @Nullable String instanceId) {
+        return members.containsKey(memberId) || (instanceId != null && memberIdByInstance.containsKey(instanceId));
     }
 
     static ByteBuffer copy(ByteBuffer bytes) {

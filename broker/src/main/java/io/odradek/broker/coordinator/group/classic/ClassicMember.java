@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
+import io.odradek.broker.coordinator.group.shared.GroupMemory;
 import io.odradek.wire.message.JoinGroupResponse;
 import io.odradek.wire.message.SyncGroupResponse;
 import java.nio.ByteBuffer;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** One member of a classic group. Its bookkeeping in the group is {@link ClassicGroup}'s. */
 public final class ClassicMember {
     static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
+    private static final long PROTOCOL_BYTES = 192;
 
     /**
      * One way of assigning that a member can follow.
@@ -84,6 +86,21 @@ public final class ClassicMember {
     /** As its leader wrote it; empty while it has none. */
     public ByteBuffer assignment() {
         return assignment;
+    }
+
+    static long baseBytes(String memberId) {
+        return GroupMemory.MEMBER_BYTES + 2L * memberId.length();
+    }
+
+    /** An estimate of the heap that it takes. */
+    long heapBytes() {
+        long bytes = baseBytes(id) + clientId.length() + assignment.remaining();
+        for (Protocol protocol : protocols) {
+            bytes += PROTOCOL_BYTES
+                    + protocol.name().length()
+                    + protocol.metadata().remaining();
+        }
+        return bytes;
     }
 
     boolean isStatic() {

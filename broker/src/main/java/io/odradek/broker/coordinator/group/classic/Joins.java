@@ -121,7 +121,7 @@ final class Joins {
         checkProtocols(group, null, wish);
         String memberId = newMemberId(wish.from.clientId());
         if (wish.from.apiVersion() >= ASKS_FOR_ID_FIRST) {
-            group.pending().add(memberId);
+            group.addPending(memberId);
             rebalance.sessions().expectBack(group, memberId, wish.request.sessionTimeoutMs(), now);
             out.reply(join.to(), Answers.joinRefused(memberId, ErrorCode.MEMBER_ID_REQUIRED, join.version()));
         } else {

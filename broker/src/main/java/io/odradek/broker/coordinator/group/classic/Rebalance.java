@@ -174,7 +174,7 @@ final class Rebalance {
 
     /** Who was given an id does not come back. */
     void forgetPending(ClassicGroup group, String memberId, Now now, Effects out) {
-        if (!group.pending().remove(memberId)) {
+        if (!group.removePending(memberId)) {
             return;
         }
         sessions.end(group, memberId);

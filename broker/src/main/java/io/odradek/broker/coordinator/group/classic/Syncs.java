@@ -62,7 +62,7 @@ final class Syncs {
         }
         for (ClassicMember member : group.members()) {
             ByteBuffer assignment = given.get(member.id());
-            member.assign(assignment == null ? ClassicMember.NOTHING : ClassicGroup.copy(assignment));
+            group.assign(member, assignment == null ? ClassicMember.NOTHING : ClassicGroup.copy(assignment));
         }
         group.become(ClassicState.STABLE, now.wallMs());
         ClassicGroupRecord.write(group, out);

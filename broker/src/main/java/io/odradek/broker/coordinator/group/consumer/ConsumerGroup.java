@@ -130,6 +130,11 @@ public final class ConsumerGroup implements Group {
         return members.size();
     }
 
+    @Override
+    public boolean hasMember(String memberId, @Nullable String instanceId) {
+        return members.containsKey(memberId) || (instanceId != null && memberOfInstance.containsKey(instanceId));
+    }
+
     /** Whether there are members and all of them speak the classic protocol. */
     boolean isAllClassic() {
         return !members.isEmpty() && classicMembers == members.size();

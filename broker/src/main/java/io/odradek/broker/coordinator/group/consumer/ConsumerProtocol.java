@@ -126,6 +126,12 @@ public final class ConsumerProtocol {
             Effects out) {
         ConsumerGroupHeartbeatResponse answer;
         try {
+            if (request.memberEpoch() == 0) {
+                groups.checkJoin(
+                        request.groupId(), request.memberId(), request.instanceId(), request.size(from.apiVersion()));
+            } else if (request.memberEpoch() > 0 && request.subscribedTopicNames() != null) {
+                groups.memory().checkUpdate(request.groupId(), request.size(from.apiVersion()));
+            }
             answer = heartbeats.heartbeat(from, request, image, now, out);
         } catch (GroupException refused) {
             answer = new ConsumerGroupHeartbeatResponse(

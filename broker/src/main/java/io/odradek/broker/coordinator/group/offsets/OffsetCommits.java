@@ -13,6 +13,8 @@ import io.odradek.wire.message.OffsetCommitResponse.OffsetCommitResponsePartitio
 import io.odradek.wire.message.OffsetCommitResponse.OffsetCommitResponseTopic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 
 /** Commits offsets. Whether the member may commit was asked before. */
@@ -38,6 +40,25 @@ public final class OffsetCommits {
                             .code()));
         }
         return OffsetCommitResponse.builder().topics(List.copyOf(topics)).build();
+    }
+
+    /** At most how much more heap {@code table} takes after the request. */
+    public long growthBytes(OffsetCommitRequest request, OffsetTable table) {
+        Map<String, Map<Integer, CommittedOffset>> topics = table.of(request.groupId());
+        long bytes = 0;
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            Map<Integer, CommittedOffset> known = topics.getOrDefault(topic.name(), Map.of());
+            bytes += known.isEmpty() ? OffsetSizes.topic(topic.name()) : 0;
+            for (OffsetCommitRequestPartition partition : topic.partitions()) {
+                String metadata = Objects.requireNonNullElse(partition.committedMetadata(), "");
+                if (metadata.length() <= metadataMax) {
+                    bytes += Math.max(
+                            0,
+                            OffsetSizes.offset(metadata) - OffsetSizes.offset(known.get(partition.partitionIndex())));
+                }
+            }
+        }
+        return bytes;
     }
 
     private ErrorCode commit(

@@ -14,12 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The committed offsets of all groups of one coordinator. Confined to it. */
 public final class OffsetTable {
     private final Map<String, Map<String, Map<Integer, CommittedOffset>>> byGroup = new LinkedHashMap<>();
-    private final PendingOffsets pending = new PendingOffsets();
+    private final PendingOffsets pending;
+    private final LongConsumer account;
+
+    /** @param account receives each change of the table's estimated size in bytes */
+    public OffsetTable(LongConsumer account) {
+        this.account = account;
+        this.pending = new PendingOffsets(account);
+    }
 
     /** Takes in a record of any type; those that are not about offsets change nothing. */
     public void replay(CoordinatorRecord record) {
@@ -79,9 +87,12 @@ public final class OffsetTable {
     }
 
     private void put(OffsetCommitKey key, CommittedOffset offset) {
-        byGroup.computeIfAbsent(key.group(), _ -> new LinkedHashMap<>())
-                .computeIfAbsent(key.topic(), _ -> new TreeMap<>())
-                .put(key.partition(), offset);
+        Map<Integer, CommittedOffset> partitions = byGroup.computeIfAbsent(key.group(), _ -> new LinkedHashMap<>())
+                .computeIfAbsent(key.topic(), _ -> new TreeMap<>());
+        if (partitions.isEmpty()) {
+            account.accept(OffsetSizes.topic(key.topic()));
+        }
+        account.accept(OffsetSizes.offset(offset) - OffsetSizes.offset(partitions.put(key.partition(), offset)));
     }
 
     private void remove(OffsetCommitKey key) {
@@ -90,9 +101,10 @@ public final class OffsetTable {
         if (topics == null || partitions == null) {
             return;
         }
-        partitions.remove(key.partition());
+        account.accept(-OffsetSizes.offset(partitions.remove(key.partition())));
         if (partitions.isEmpty()) {
             topics.remove(key.topic());
+            account.accept(-OffsetSizes.topic(key.topic()));
         }
         if (topics.isEmpty()) {
             byGroup.remove(key.group());

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,11 @@ final class PendingOffsets {
 
     private final Map<Long, Set<OffsetCommitKey>> byProducer = new HashMap<>();
     private final Map<String, Integer> keysOfGroup = new LinkedHashMap<>();
+    private final LongConsumer account;
+
+    PendingOffsets(LongConsumer account) {
+        this.account = account;
+    }
 
     void add(long producerId, OffsetCommitKey key, CoordinatorRecord record) {
         @Nullable Map<Long, CoordinatorRecord> held = byKey.get(key);
@@ -31,7 +37,8 @@ final class PendingOffsets {
             byKey.put(key, held);
             keysOfGroup.merge(key.group(), 1, Integer::sum);
         }
-        held.remove(producerId);
+        release(held.remove(producerId));
+        account.accept(OffsetSizes.pending(record));
         held.put(producerId, record);
         byProducer.computeIfAbsent(producerId, _ -> new LinkedHashSet<>()).add(key);
     }
@@ -57,6 +64,7 @@ final class PendingOffsets {
     void supersede(OffsetCommitKey key) {
         @Nullable Map<Long, CoordinatorRecord> held = byKey.get(key);
         if (held != null) {
+            held.values().forEach(this::release);
             held.keySet().forEach(producerId -> forget(producerId, key));
             drop(key);
         }
@@ -71,7 +79,7 @@ final class PendingOffsets {
             if (commit) {
                 committed.add(takeUpTo(producerId, key, held));
             } else {
-                held.remove(producerId);
+                release(held.remove(producerId));
             }
             if (held.isEmpty()) {
                 drop(key);
@@ -88,11 +96,16 @@ final class PendingOffsets {
             CoordinatorRecord record = entry.getValue();
             long holder = entry.getKey();
             entries.remove();
+            release(record);
             if (holder == producerId) {
                 return record;
             }
             forget(holder, key);
         }
+    }
+
+    private void release(@Nullable CoordinatorRecord record) {
+        account.accept(-OffsetSizes.pending(record));
     }
 
     private void forget(long producerId, OffsetCommitKey key) {

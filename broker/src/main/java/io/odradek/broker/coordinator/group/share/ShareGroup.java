@@ -142,6 +142,11 @@ public final class ShareGroup implements Group {
     }
 
     @Override
+    public boolean hasMember(String memberId, @Nullable String instanceId) {
+        return members.containsKey(memberId);
+    }
+
+    @Override
     public boolean expires() {
         return false;
     }

@@ -49,6 +49,11 @@ final class ShareHeartbeats {
             RequestOrigin from, ShareGroupHeartbeatRequest request, ClusterImage image, Now now, Effects out) {
         check(request);
         String id = request.memberId();
+        if (request.memberEpoch() == JOIN) {
+            groups.checkJoin(request.groupId(), id, null, request.size(from.apiVersion()));
+        } else if (request.memberEpoch() != LEAVE && request.subscribedTopicNames() != null) {
+            groups.memory().checkUpdate(request.groupId(), request.size(from.apiVersion()));
+        }
         ShareGroup group = request.memberEpoch() == JOIN ? toJoin(request, out) : known(request);
         var answer = ShareGroupHeartbeatResponse.builder().memberId(id);
         if (request.memberEpoch() == LEAVE) {
@@ -110,6 +115,7 @@ final class ShareHeartbeats {
     /** @throws GroupException if the id is that of another kind of group */
     ShareGroup findOrCreate(String groupId, Effects out) {
         if (groups.find(groupId) == null) {
+            groups.memory().checkNewGroup(groupId);
             out.append(epoch(groupId, 1, 0));
             out.append(assignmentEpoch(groupId, 1, 0));
         }

@@ -4,6 +4,7 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.message.OffsetCommitRequest;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A group of any protocol, as far as offsets and administration ask. */
@@ -20,6 +21,12 @@ public interface Group {
 
     /** How many members it has. */
     int size();
+
+    /** Whether a member has this member id or this static instance id. */
+    boolean hasMember(String memberId, @Nullable String instanceId);
+
+    /** Moves the charge for members to another account. Only for groups whose members have no records of their own. */
+    default void chargeMembersTo(LongConsumer account) {}
 
     /** Whether it has no members. */
     default boolean isEmpty() {

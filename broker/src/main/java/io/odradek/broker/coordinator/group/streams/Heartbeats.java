@@ -15,6 +15,8 @@ record Heartbeats(Groups groups, Joins joins, Targets targets, Sessions sessions
     HeartbeatOutcome heartbeat(RequestOrigin from, StreamsGroupHeartbeatRequest request, Moment at) {
         HeartbeatRules.check(request);
         if (request.memberEpoch() == Holding.JOINING) {
+            groups.checkJoin(
+                    request.groupId(), request.memberId(), request.instanceId(), request.size(from.apiVersion()));
             Joins.Joined joined = joins.join(from, request, at);
             return step(joined.group(), joined.changed(), Assignment.NONE, from, request, at);
         }

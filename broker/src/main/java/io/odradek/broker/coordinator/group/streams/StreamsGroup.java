@@ -78,6 +78,14 @@ public final class StreamsGroup implements Group {
         return members.size();
     }
 
+    @Override
+    public boolean hasMember(String memberId, @Nullable String instanceId) {
+        return members.containsKey(memberId)
+                || (instanceId != null
+                        && members().stream()
+                                .anyMatch(it -> instanceId.equals(it.profile().instanceId())));
+    }
+
     /** The last target, that for nobody, was made when the last member went. */
     @Override
     public OptionalLong emptySinceMs() {

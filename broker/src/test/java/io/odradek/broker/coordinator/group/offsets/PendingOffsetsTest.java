@@ -10,6 +10,7 @@ import io.odradek.wire.coordinator.OffsetCommitValue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Offsets in transactions count by their place in the log, as they do once the log is compacted. */
@@ -28,7 +29,8 @@ final class PendingOffsetsTest {
     void whatIsCommittedLastInTheLogCountsWhicheverTransactionEndsLast() {
         for (long seed = 1; seed <= 2_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            OffsetTable table = new OffsetTable();
+            AtomicLong charged = new AtomicLong();
+            OffsetTable table = new OffsetTable(charged::addAndGet);
             // By partition, the place and the producer of each record that may count; -1 is none.
             Map<Integer, Map<Long, Long>> written = new HashMap<>();
             for (long at = 0; at < 40; at++) {
@@ -59,6 +61,8 @@ final class PendingOffsetsTest {
                 assertEquals(last, found == null ? -1 : found.offset(), "seed " + seed);
                 assertFalse(table.isPending("g", "t", partition));
             }
+            table.tombstones("g").forEach(table::replay);
+            assertEquals(0, charged.get(), "seed " + seed);
         }
     }
 
@@ -77,7 +81,7 @@ final class PendingOffsetsTest {
 
     @Test
     void aGroupWithPendingOffsetsIsNotEmptyOfThem() {
-        OffsetTable table = new OffsetTable();
+        OffsetTable table = new OffsetTable(_ -> {});
         table.hold(7, commit(0, 5));
         assertTrue(table.hasAny("g"));
         assertTrue(table.isPending("g", "t", 0));

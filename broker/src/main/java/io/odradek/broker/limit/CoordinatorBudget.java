@@ -1,0 +1,87 @@
+package io.odradek.broker.limit;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.TopicImage;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Shares a {@link HeapBudget} among the coordinator partitions of one internal topic. Thread-safe by atomic counters.
+ *
+ * <p>A broker may have to take over every partition that it replicates. So a broker that leads a third of those may use a
+ * third of the budget. The partitions that it leads pool their shares, because one group can be far larger than the rest.
+ */
+public final class CoordinatorBudget {
+    private final HeapBudget budget;
+    private final String topic;
+    private final AtomicInteger activePartitions = new AtomicInteger();
+
+    public CoordinatorBudget(HeapBudget budget, String topic) {
+        this.budget = budget;
+        this.topic = topic;
+    }
+
+    /** An account that refuses nothing. */
+    public static Account unlimited() {
+        return new CoordinatorBudget(new HeapBudget("", Long.MAX_VALUE), "").newAccount();
+    }
+
+    public Account newAccount() {
+        return new Account();
+    }
+
+    /** The state of one coordinator partition. Confined to its shard. */
+    public final class Account {
+        private long bytes;
+        private boolean active;
+        private int mostReplicated = 1;
+        private int ledWhenBalanced = 1;
+
+        private Account() {}
+
+        /** The coordinator is loaded and serves requests: its state and its share count from now on. */
+        public void activate(ClusterImage image) {
+            image.topic(topic).ifPresent(this::readPlacement);
+            active = true;
+            budget.charge(bytes);
+            activePartitions.incrementAndGet();
+        }
+
+        private void readPlacement(TopicImage placed) {
+            Map<Integer, Integer> replicas = new HashMap<>();
+            placed.partitions()
+                    .forEach(partition -> partition.replicas().forEach(id -> replicas.merge(id, 1, Integer::sum)));
+            mostReplicated = Collections.max(replicas.values());
+            ledWhenBalanced = placed.partitions().size() / replicas.size();
+        }
+
+        public void close() {
+            if (active) {
+                active = false;
+                budget.charge(-bytes);
+                activePartitions.decrementAndGet();
+            }
+        }
+
+        /** A negative {@code change} releases memory. */
+        public void charge(long change) {
+            bytes += change;
+            if (active && change != 0) {
+                budget.charge(change);
+            }
+        }
+
+        public boolean allows(Demand demand, long moreBytes) {
+            // A large existing group must not be refused because its partition was the first to load.
+            int partitions = Math.max(activePartitions.get(), demand == Demand.NEW ? 1 : ledWhenBalanced);
+            return budget.allows(demand, moreBytes, Math.min(1, (double) partitions / mostReplicated));
+        }
+
+        /** See {@link HeapBudget#refuse}. */
+        public String refuse(String what) {
+            return budget.refuse(what);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.odradek.broker.limit;
+
+import io.odradek.broker.net.QuietLog;
+import io.odradek.controller.image.config.LimitKeys;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A broker's budget for one kind of state. Thread-safe by an atomic counter. Checking and charging are separate steps,
+ * so each event loop can exceed the limit by one request.
+ */
+public final class HeapBudget {
+    private final QuietLog warnings = new QuietLog(LoggerFactory.getLogger(HeapBudget.class));
+    private final AtomicLong used = new AtomicLong();
+    private final String setting;
+    private final long limitBytes;
+
+    public HeapBudget(String setting, long limitBytes) {
+        this.setting = setting;
+        this.limitBytes = limitBytes;
+    }
+
+    public static HeapBudget of(LimitKeys.Limit limit, Map<String, String> given, long heapBytes) {
+        return new HeapBudget(limit.key().name(), limit.in(given, heapBytes));
+    }
+
+    public long usedBytes() {
+        return used.get();
+    }
+
+    /** Negative {@code bytes} release memory. */
+    public void charge(long bytes) {
+        used.addAndGet(bytes);
+    }
+
+    public boolean allows(Demand demand, long bytes) {
+        return allows(demand, bytes, 1);
+    }
+
+    /** @param share the fraction of the limit that is available */
+    boolean allows(Demand demand, long bytes, double share) {
+        return (double) (used.get() + bytes) <= (double) limitBytes * share * demand.fraction();
+    }
+
+    /** Logs a rate-limited warning that {@code what} was refused, and returns it for the client. */
+    public String refuse(String what) {
+        String message =
+                "Refused %s: it does not fit into this broker's share of %s=%d (%d bytes in use). Delete unused state or let it expire, or raise -Xmx or that setting."
+                        .formatted(what, setting, limitBytes, used.get());
+        warnings.log("{}", message);
+        return message;
+    }
+}

@@ -1,0 +1,62 @@
+package io.odradek.broker.replica.partition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.broker.limit.HeapBudget;
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.io.SimDisk;
+import io.odradek.log.partition.LogConfig;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.OpenInfo;
+import io.odradek.log.partition.PartitionLog;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+final class ProducerLimitTest {
+    private static final long NOW_MS = 10 * LogConfig.DEFAULT.producerIdExpirationMs();
+    private final HeapBudget budget = new HeapBudget("limit", 200 * ProducerLimit.PRODUCER_BYTES);
+
+    private static PartitionLog log() throws LogException {
+        return PartitionLog.open(
+                new SimDisk(new SplittableRandom(1)), Path.of("/logs/t-0"), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+    }
+
+    private static ByteBuffer batch(long producerId, long timestamp) {
+        return new BatchBuilder()
+                .producer(producerId, (short) 0, 0)
+                .add(timestamp, null, ByteBuffer.allocate(1))
+                .build();
+    }
+
+    @Test
+    void onlyNewProducerIdsInCrowdedPartitionsAreRefused() throws LogException {
+        PartitionLog log = log();
+        var limit = new ProducerLimit(budget, log);
+        for (int id = 0; id < 300 && limit.admits(batch(id, NOW_MS)); id++) {
+            var _ = log.appendAsLeader(batch(id, NOW_MS), 0, NOW_MS);
+            limit.update();
+        }
+        assertEquals(150, log.producerCount());
+        assertTrue(limit.admits(batch(0, NOW_MS)));
+        assertTrue(limit.admits(new BatchBuilder().add(NOW_MS, null, null).build()));
+        assertTrue(new ProducerLimit(budget, log()).admits(batch(999, NOW_MS)));
+        limit.close();
+        assertEquals(0, budget.usedBytes());
+    }
+
+    @Test
+    void aReplicaThatCopiesALongHistoryKeepsTheRecentProducers() throws LogException {
+        PartitionLog log = log();
+        var limit = new ProducerLimit(budget, log);
+        for (int id = 0; id < 1_000; id++) {
+            var _ = log.appendAsLeader(batch(id, id == 0 ? NOW_MS : 1), 0, NOW_MS);
+            limit.catchingUp(NOW_MS);
+        }
+        assertTrue(log.producerCount() <= 150);
+        assertNotNull(log.producer(0));
+    }
+}
