@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /** One partition that the metadata gives to this broker. Confined to its shard. */
@@ -12,7 +13,7 @@ final class AssignedPartition {
     /** This broker never had it before. */
     boolean fresh;
 
-    final ReplicaIntegrity.State integrity = new ReplicaIntegrity.State();
+    final Integrity integrity = new Integrity();
 
     LogStore.@Nullable Opening opening;
     PartitionImage image;
@@ -36,5 +37,27 @@ final class AssignedPartition {
         this.image = image;
         this.settings = settings;
         this.fresh = fresh;
+    }
+
+    /** What is known about damage to this replica. */
+    static final class Integrity {
+        /** The log failed to open, or to be read. */
+        boolean unreadable;
+
+        /** The checkpointed high watermark, until the log is confirmed. */
+        long checkpointedWatermark;
+
+        /** The last leader epoch in which this log led or fetched. Until it ends, the leader may add it to the ISR. */
+        int activeEpoch = -1;
+
+        /** Damage was found after the controller last chose this log; being in the ISR then proves nothing. */
+        boolean foundInUse;
+
+        int refusedEpoch = -1;
+        boolean rebuilt;
+        boolean counted;
+
+        @Nullable
+        ReplicaReport reported;
     }
 }

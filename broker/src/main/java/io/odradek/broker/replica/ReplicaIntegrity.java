@@ -29,27 +29,6 @@ final class ReplicaIntegrity implements DamageListener {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaIntegrity.class);
     private static final int EPOCHS_REPORTED = 8;
 
-    /** What is tracked for each replica. */
-    static final class State {
-        /** The log failed to open, or to be read. */
-        boolean unreadable;
-
-        /** The checkpointed high watermark, until the log is confirmed. */
-        long checkpointedWatermark;
-
-        /** The last leader epoch in which this log led or fetched. Until it ends, the leader may add it to the ISR. */
-        int activeEpoch = -1;
-
-        /** Damage was found after the controller last chose this log; being in the ISR then proves nothing. */
-        boolean foundInUse;
-
-        int refusedEpoch = -1;
-        boolean counted;
-
-        @Nullable
-        ReplicaReport reported;
-    }
-
     private final ShardTools shard;
     private final Shard control;
     private final ReplicaReportQueue reports;
@@ -79,9 +58,8 @@ final class ReplicaIntegrity implements DamageListener {
             integrity.corrupt("its last batch has leader epoch %d, which has not begun".formatted(log.latestEpoch()));
             assigned.integrity.unreadable = true;
         }
-        // A replica that was assigned while this broker was down is missing too, and is no damage.
-        if (integrity.condition().isAtLeast(LogCondition.SUSPECT)
-                && (log.logEndOffset() > 0 || integrity.findings().size() > 1)) {
+        // The empty log that a rebuild begins with is no new finding.
+        if (integrity.condition().isAtLeast(LogCondition.SUSPECT) && !assigned.integrity.rebuilt) {
             stats.detected().increment();
             LOG.warn(
                     "Replica {}-{} may lack acknowledged records, and is compared with the others: {}",
@@ -101,7 +79,7 @@ final class ReplicaIntegrity implements DamageListener {
 
     /** Takes note of the replica's new image; returns whether it may fetch from its leader. */
     boolean assume(AssignedPartition assigned, HostedPartition hosted) {
-        State state = assigned.integrity;
+        AssignedPartition.Integrity state = assigned.integrity;
         if (assigned.image.leader() == NO_LEADER) {
             state.foundInUse = false;
         }
@@ -142,6 +120,7 @@ final class ReplicaIntegrity implements DamageListener {
 
     void rebuilding(PartitionKey key, AssignedPartition assigned) {
         stats.rebuilt().increment();
+        assigned.integrity.rebuilt = true;
         assigned.integrity.unreadable = false;
         LOG.warn(
                 "Copying {}-{} again from broker {}: this replica is corrupt",
@@ -152,7 +131,7 @@ final class ReplicaIntegrity implements DamageListener {
 
     /** Brings the replica's report up to date. */
     void report(PartitionKey key, AssignedPartition assigned) {
-        State state = assigned.integrity;
+        AssignedPartition.Integrity state = assigned.integrity;
         if (assigned.gone != null || (assigned.hosted == null && !state.unreadable)) {
             publish(key, state, null, false);
             return;
@@ -170,7 +149,8 @@ final class ReplicaIntegrity implements DamageListener {
                 refuses || condition.isAtLeast(LogCondition.SUSPECT));
     }
 
-    private void publish(PartitionKey key, State state, @Nullable ReplicaReport report, boolean damaged) {
+    private void publish(
+            PartitionKey key, AssignedPartition.Integrity state, @Nullable ReplicaReport report, boolean damaged) {
         if (damaged != state.counted) {
             state.counted = damaged;
             stats.damaged().add(damaged ? 1 : -1);
@@ -257,7 +237,7 @@ final class ReplicaIntegrity implements DamageListener {
     }
 
     /** Ignores a log that has been replaced meanwhile. */
-    private void update(PartitionAccess partition, Consumer<State> change) {
+    private void update(PartitionAccess partition, Consumer<AssignedPartition.Integrity> change) {
         @Nullable AssignedPartition assigned = find.apply(partition.key());
         if (assigned != null
                 && assigned.hosted != null

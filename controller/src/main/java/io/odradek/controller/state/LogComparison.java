@@ -7,6 +7,7 @@ import io.odradek.log.partition.LogCondition;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -18,10 +19,15 @@ import java.util.stream.Stream;
  *
  * @param candidates the eligible leader replicas, or else the last known leader
  * @param reports of the replicas that could lead now, in their order of preference
+ * @param withoutDisk replicas whose broker runs without their log directory
  * @param waited whether {@link #WAIT_MS} have passed since the first report
  */
 record LogComparison(
-        List<Integer> replicas, List<Integer> candidates, Map<Integer, ReplicaReport> reports, boolean waited) {
+        List<Integer> replicas,
+        List<Integer> candidates,
+        Map<Integer, ReplicaReport> reports,
+        Set<Integer> withoutDisk,
+        boolean waited) {
     /** How long an election waits for replicas that are down, when no report shows damage. */
     static final long WAIT_MS = 5_000;
 
@@ -85,12 +91,13 @@ record LogComparison(
 
     /** Whether to go on without the replicas that are down. Any power cut tears writes, so two torn logs vouch for each other. */
     private boolean hasEnoughEvidence() {
+        long torn = ofCandidates()
+                .filter(report -> report.condition() == LogCondition.TORN)
+                .count();
+        boolean noneIsDown = candidates.stream().allMatch(id -> reports.containsKey(id) || withoutDisk.contains(id));
         return reports.keySet().containsAll(candidates)
                 || ofCandidates().anyMatch(report -> report.condition() == LogCondition.UNVERIFIED)
-                || ofCandidates()
-                                .filter(report -> report.condition() == LogCondition.TORN)
-                                .count()
-                        >= 2;
+                || torn >= (noneIsDown ? 1 : 2);
     }
 
     private boolean mayBeIntact(int id) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /**
  * The next state of one partition: who is in sync, who leads, who else holds every committed record
@@ -307,7 +308,10 @@ final class PartitionEdit {
             }
         }
         boolean waited = election == Election.UNCLEAN || view.nowMs() - firstMs >= LogComparison.WAIT_MS;
-        return new LogComparison(replicas, candidates, reports, waited);
+        Set<Integer> withoutDisk = candidates.stream()
+                .filter(id -> view.isActive(id) && !view.isActive(id, directory(id)))
+                .collect(Collectors.toSet());
+        return new LogComparison(replicas, candidates, reports, withoutDisk, waited);
     }
 
     private boolean sendsReports(int brokerId) {

@@ -14,6 +14,7 @@ import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.LogCondition;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -33,11 +34,11 @@ final class LogComparisonTest {
     }
 
     private LogComparison now(List<Integer> candidates) {
-        return new LogComparison(ALL, candidates, reports, false);
+        return new LogComparison(ALL, candidates, reports, Set.of(), false);
     }
 
     private LogComparison later(List<Integer> candidates) {
-        return new LogComparison(ALL, candidates, reports, true);
+        return new LogComparison(ALL, candidates, reports, Set.of(), true);
     }
 
     @Test
@@ -63,6 +64,8 @@ final class LogComparisonTest {
         report(2, SUSPECT, 10);
         assertEquals(NO_LEADER, later(ALL).cleanLeader());
         assertEquals(1, later(List.of(1, 2)).cleanLeader());
+        assertEquals(
+                1, new LogComparison(ALL, ALL, reports, Set.of(3), true).cleanLeader(), "3 is back with a new disk");
         report(2, TORN, 10);
         assertEquals(1, later(ALL).cleanLeader());
     }

@@ -68,6 +68,7 @@ record House(String root) {
                     "ReplicaService",
                     "ShardReplicas",
                     "partition.ShardDisk",
+                    "partition.TruncationGuard",
                     "store.BrokerDirectories",
                     "store.Checkpoints",
                     "store.DirectoryScan",

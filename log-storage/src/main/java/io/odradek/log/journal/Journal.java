@@ -1,13 +1,11 @@
 package io.odradek.log.journal;
 
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.OpenFilesException;
 import io.odradek.log.io.Syncs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -31,6 +29,7 @@ public final class Journal {
     private final Disk disk;
     private final Path directory;
     private final Path path;
+    private volatile boolean fileIsDurable;
     private final AtomicLong tickets = new AtomicLong();
     private volatile @Nullable Backlog backlog;
     private volatile @Nullable JournalUpkeep upkeep;
@@ -82,12 +81,17 @@ public final class Journal {
         return left == null ? 0 : left.end(ticket, baseOffset);
     }
 
-    /** Whether the file exists and is not empty. Blocks. */
+    /** Blocks. */
     public boolean hasFile() throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            return file.size() > 0;
-        } catch (NoSuchFileException none) {
-            return false;
+        return disk.exists(path);
+    }
+
+    /** To be called before a ticket is created, so that a ticket without a journal means that the journal was lost. Blocks. */
+    public void ensureFile() throws IOException {
+        if (!fileIsDurable) {
+            disk.open(path, Disk.Mode.CREATE).close();
+            disk.syncDirectory(directory);
+            fileIsDurable = true;
         }
     }
 

@@ -124,6 +124,9 @@ public final class FlushTask {
                 file.file().sync();
             }
             synced = true;
+            if (journal != null && beside.ticket.issued().isPresent()) {
+                ensureFile(journal);
+            }
             beside.ticket.run(disk, directory);
             if (journal != null) {
                 journal.requireSound();
@@ -147,6 +150,17 @@ public final class FlushTask {
             }
         }
         ran = true;
+    }
+
+    private static void ensureFile(Journal journal) throws IOException {
+        try {
+            journal.ensureFile();
+        } catch (IOException e) {
+            // A journal that may not be created takes no records, and says so itself.
+            if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
+                throw e;
+            }
+        }
     }
 
     public boolean hasRun() {

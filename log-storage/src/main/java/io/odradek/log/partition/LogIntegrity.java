@@ -57,6 +57,11 @@ public final class LogIntegrity {
         return epochsConfirmedTo;
     }
 
+    /** The log is new, but an earlier process may have had it. */
+    public void unverified() {
+        worsen(LogCondition.UNVERIFIED);
+    }
+
     /** Corruption was found while the log is in use. A restart forgets it until it is found again. */
     public void corrupt(String finding) {
         note(LogCondition.CORRUPT, finding);

@@ -118,6 +118,8 @@ final class LogRecovery {
         if (bases.isEmpty()) {
             if (info.expected()) {
                 parts.integrity.note(LogCondition.INCOMPLETE, "it has no segment");
+            } else if (newOwner == null) {
+                parts.integrity.unverified();
             }
             startEmpty();
         } else {

@@ -19,6 +19,7 @@ final class LogStartMarker {
     private final Path directory;
     private final TreeSet<Long> offsets = new TreeSet<>();
     private int generation;
+    private boolean closed;
 
     LogStartMarker(Disk disk, Path directory) {
         this.disk = disk;
@@ -58,7 +59,16 @@ final class LogStartMarker {
         deleteBelow(Long.MAX_VALUE, cancelAdvances());
     }
 
-    synchronized int cancelAdvances() {
+    synchronized void close() {
+        closed = true;
+        cancelAdvances();
+    }
+
+    synchronized boolean isClosed() {
+        return closed;
+    }
+
+    private synchronized int cancelAdvances() {
         return ++generation;
     }
 

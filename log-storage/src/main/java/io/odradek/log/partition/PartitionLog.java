@@ -773,7 +773,7 @@ public final class PartitionLog {
 
     private void closeHandles(String why) throws LogException {
         parts.health.closed(why);
-        parts.startMarker.cancelAdvances();
+        parts.startMarker.close();
         try {
             segments.closeHandles();
         } catch (IOException e) {

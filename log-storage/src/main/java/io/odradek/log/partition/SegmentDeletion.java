@@ -43,6 +43,11 @@ public final class SegmentDeletion {
         for (Segment segment : open) {
             segment.closeHandles();
         }
+        if (marker.isClosed()) {
+            // The directory's name may belong to another log by now. Opening this one again deletes what is below its
+            // start.
+            return;
+        }
         // The names of later segments come first: a crash may not leave a log with a later start.
         marker.advance(logStart, generation);
         for (long baseOffset : baseOffsets) {

@@ -567,7 +567,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     public boolean truncate(EpochEnd leaderEnd) throws LogException {
         long before = log.logEndOffset();
         long target = replica.truncationTarget(leaderEnd);
-        TruncationGuard.Verdict verdict = shared.truncations().judge(this, leaderEnd, target);
+        TruncationGuard.Verdict verdict = shared.truncations().judge(access, leaderEnd, target);
         if (verdict == TruncationGuard.Verdict.REFUSE) {
             shared.damage().leaderLacksCommitted(access, leaderEnd.endOffset());
         }
@@ -579,7 +579,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
             return true;
         }
         log.truncateTo(target);
-        shared.truncations().forget(this);
+        shared.truncations().forget(access);
         flush();
         ReplicaReports.truncation(access, before, replica.truncated());
         settle();
@@ -698,7 +698,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         roleEnded();
         watches.releaseAll();
         delay.close();
-        shared.truncations().forget(this);
+        shared.truncations().forget(access);
         compaction.stopSoon();
         commits.whenIdle(() -> compaction.stop(then));
     }

@@ -26,7 +26,7 @@ public final class TruncationGuard {
     private final ShardTools shard;
     private final Disk disk;
     private final IntegrityStats stats;
-    private final Map<HostedPartition, Copy> copies = new HashMap<>();
+    private final Map<PartitionAccess, Copy> copies = new HashMap<>();
 
     public TruncationGuard(ShardTools shard, Disk disk, IntegrityStats stats) {
         this.shard = shard;
@@ -41,7 +41,7 @@ public final class TruncationGuard {
         REFUSE
     }
 
-    Verdict judge(HostedPartition partition, EpochEnd leaderEnd, long target) {
+    Verdict judge(PartitionAccess partition, EpochEnd leaderEnd, long target) {
         PartitionReplica replica = partition.replica();
         if (!replica.predatesUncleanElection()) {
             return replica.leaderLacksCommitted(leaderEnd) ? Verdict.REFUSE : Verdict.TRUNCATE;
@@ -58,7 +58,7 @@ public final class TruncationGuard {
     }
 
     /** The log was truncated or closed. */
-    void forget(HostedPartition partition) {
+    void forget(PartitionAccess partition) {
         copies.remove(partition);
     }
 
@@ -67,18 +67,18 @@ public final class TruncationGuard {
         final long from;
         final long to;
         boolean done;
-        private final HostedPartition partition;
+        private final PartitionAccess partition;
         private final Impatience reader = new Impatience();
         private volatile @Nullable Path directory;
 
-        Copy(HostedPartition partition, long from) {
+        Copy(PartitionAccess partition, long from) {
             this.partition = partition;
             this.from = from;
             this.to = partition.log().logEndOffset();
         }
 
         void next(long offset) {
-            if (partition.isClosed()) {
+            if (copies.get(partition) != this) {
                 return;
             }
             try {
@@ -95,7 +95,7 @@ public final class TruncationGuard {
                             "Quarantined offsets {} to {} of {} in {}: an unclean election chose a leader without them",
                             from,
                             to - 1,
-                            partition.access().name(),
+                            partition.name(),
                             directory);
                 }
             } catch (ColdRead cold) {
@@ -115,7 +115,7 @@ public final class TruncationGuard {
                 Quarantine.save(disk, target, slice);
                 shard.loop().execute(() -> next(slice.nextOffset()));
             } catch (IOException e) {
-                shard.disk().failed(partition.access(), e);
+                shard.disk().failed(partition, e);
                 shard.loop().execute(() -> failed(e));
             }
         }
@@ -127,7 +127,7 @@ public final class TruncationGuard {
                     "Failed to quarantine offsets {} to {} of {}; truncating them: {}",
                     from,
                     to - 1,
-                    partition.access().name(),
+                    partition.name(),
                     LogException.reason(e));
         }
     }

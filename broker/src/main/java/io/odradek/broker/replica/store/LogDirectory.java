@@ -202,7 +202,12 @@ public final class LogDirectory {
     /** What is known of a partition before its log is opened. */
     OpenInfo openInfo(Partition at) {
         return new OpenInfo(
-                clean, recoveryPoint(at), logStart(at), cleaned.getOrDefault(at, 0L), durableOffset(at), true);
+                clean,
+                recoveryPoint(at),
+                logStart(at),
+                cleaned.getOrDefault(at, 0L),
+                durableOffset(at),
+                watermarks.containsKey(at) || recoveryPoints.containsKey(at));
     }
 
     /** The high watermark, where the flush policy guarantees that the records below it were fsynced. */
@@ -241,6 +246,15 @@ public final class LogDirectory {
         } else {
             cleaned.remove(at);
         }
+    }
+
+    /** Records that a replica exists here. */
+    void created(Partition at) {
+        watermarks.putIfAbsent(at, 0L);
+    }
+
+    int replicaCount() {
+        return watermarks.size();
     }
 
     void forget(Partition at) {

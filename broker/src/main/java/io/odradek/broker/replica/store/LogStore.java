@@ -219,8 +219,17 @@ public final class LogStore {
             } else if (partitions.holds(directory, at, topicId)) {
                 end.accept(partitions.open(directory, at, topicId, config, info, watermark));
             } else {
-                OpenInfo empty = fresh ? OpenInfo.UNKNOWN : OpenInfo.lost(info.durableOffset());
-                control.execute(() -> create(directory, at, topicId, config, empty, end));
+                boolean lost = anew || (!fresh && info.expected());
+                OpenInfo empty = lost ? OpenInfo.lost(info.durableOffset()) : OpenInfo.UNKNOWN;
+                control.execute(() -> create(directory, at, topicId, config, empty, result -> {
+                    if (result instanceof OpenedLog.Ready created) {
+                        if (!fresh) {
+                            created.log().integrity().unverified();
+                        }
+                        control.execute(() -> checkpoints.created(directory, at));
+                    }
+                    end.accept(result);
+                }));
             }
         });
     }
