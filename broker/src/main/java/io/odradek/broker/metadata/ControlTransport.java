@@ -39,7 +39,7 @@ public interface ControlTransport extends AutoCloseable {
     Stream<SessionRequest> session(Incoming<SessionResponse> incoming);
 
     /**
-     * As {@link #session}, while the controller believed to lead does not answer: with another,
+     * As {@link #session}, while the controller that holds the session does not answer: with another,
      * each time the next; empty if there is no other. The first to send anything but a refusal to
      * lead is believed to lead from then on.
      */

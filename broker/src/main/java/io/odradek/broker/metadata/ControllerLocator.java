@@ -18,6 +18,7 @@ final class ControllerLocator {
     private final List<HostPort> configured;
     private List<HostPort> known;
     private HostPort target;
+    private HostPort session;
     private int hintTerm = -1;
     private int asked;
 
@@ -29,6 +30,7 @@ final class ControllerLocator {
         this.configured = List.copyOf(known);
         this.known = configured;
         this.target = known.get(first);
+        this.session = target;
     }
 
     synchronized HostPort target() {
@@ -77,11 +79,16 @@ final class ControllerLocator {
         }
     }
 
-    /** One that is not believed to lead, each time the next; empty if there is none. */
+    /** The broker's session stream goes to this controller. */
+    synchronized void sessionAt(HostPort controller) {
+        session = controller;
+    }
+
+    /** One that does not hold the session, each time the next. It may be the target: another call may have found the new leader. */
     synchronized Optional<HostPort> another() {
         for (int i = 0; i < known.size(); i++) {
             asked = (asked + 1) % known.size();
-            if (!known.get(asked).equals(target)) {
+            if (!known.get(asked).equals(session)) {
                 return Optional.of(known.get(asked));
             }
         }

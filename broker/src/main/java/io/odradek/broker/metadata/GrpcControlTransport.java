@@ -158,7 +158,9 @@ public final class GrpcControlTransport implements ControlTransport {
 
     @Override
     public Stream<SessionRequest> session(Incoming<SessionResponse> incoming) {
-        return session(locator.target(), incoming);
+        HostPort target = locator.target();
+        locator.sessionAt(target);
+        return session(target, incoming);
     }
 
     @Override
@@ -167,15 +169,16 @@ public final class GrpcControlTransport implements ControlTransport {
     }
 
     private Stream<SessionRequest> session(HostPort at, Incoming<SessionResponse> incoming) {
-        return new GrpcStream<>(this, at, ControlServiceGrpc.getSessionMethod(), learning(incoming), Refusals::in)
+        return new GrpcStream<>(this, at, ControlServiceGrpc.getSessionMethod(), learning(at, incoming), Refusals::in)
                 .open();
     }
 
     /** Notes where the controllers are, whenever the active one says it. */
-    private Incoming<SessionResponse> learning(Incoming<SessionResponse> incoming) {
+    private Incoming<SessionResponse> learning(HostPort at, Incoming<SessionResponse> incoming) {
         return new Incoming<>() {
             @Override
             public void message(SessionResponse message) {
+                locator.sessionAt(at);
                 locator.learn(message.getRegistered().getControllersList());
                 locator.learn(message.getHeartbeatAck().getControllersList());
                 incoming.message(message);

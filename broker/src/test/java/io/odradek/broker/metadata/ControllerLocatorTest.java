@@ -106,4 +106,12 @@ final class ControllerLocatorTest {
         assertEquals(B, locator.target());
         assertEquals(Optional.empty(), new ControllerLocator(List.of(A), 0).another());
     }
+
+    @Test
+    void theSearchForASessionIncludesALeaderThatAnotherCallHasFound() {
+        var two = new ControllerLocator(List.of(A, B), 0);
+        two.sessionAt(A);
+        two.unreachable(A);
+        assertEquals(Optional.of(B), two.another());
+    }
 }
