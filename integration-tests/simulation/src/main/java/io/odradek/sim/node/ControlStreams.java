@@ -42,6 +42,7 @@ final class ControlStreams implements ControlTransport {
     private final List<Integer> controllers;
     private final Set<Open<?, ?>> open = new LinkedHashSet<>();
     private int target;
+    private int sessionAt;
     private int asked;
 
     ControlStreams(Streams streams, Bugs bugs, int host, SimProcess process, Shard shard, List<Integer> controllers) {
@@ -99,12 +100,14 @@ final class ControlStreams implements ControlTransport {
 
     @Override
     public Stream<SessionRequest> session(Incoming<SessionResponse> incoming) {
+        sessionAt = target;
         return session(target, incoming);
     }
 
     @Override
     public Optional<Stream<SessionRequest>> sessionElsewhere(Incoming<SessionResponse> incoming) {
-        List<Integer> others = controllers.stream().filter(id -> id != target).toList();
+        List<Integer> others =
+                controllers.stream().filter(id -> id != sessionAt).toList();
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of(session(others.get(asked++ % others.size()), incoming));
@@ -326,6 +329,9 @@ final class ControlStreams implements ControlTransport {
                 if (!heard) {
                     heard = true;
                     target = asked;
+                    if (update instanceof SessionResponse) {
+                        sessionAt = asked;
+                    }
                 }
                 Object instructed = bugs.instructed(host, update);
                 if (instructed != null) {
