@@ -44,6 +44,8 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
             "bootstrap.checkpoint",
             ".served-offset",
             ".served-offset.copy",
+            ".disk-probe",
+            ".metadata-history",
             ".page-cache",
             ".metadata-log-begun");
 

@@ -37,6 +37,11 @@ public final class SparingDisk extends WrappedDisk {
         super(real);
     }
 
+    /** The free space that producers cannot use on a file system of this size. */
+    public static long reserveBytes(long totalBytes) {
+        return Math.min(RESERVE_MAX, totalBytes / RESERVE_PART);
+    }
+
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
         DiskFile file = super.open(path, mode);
@@ -69,8 +74,7 @@ public final class SparingDisk extends WrappedDisk {
             if (unchecked.addAndGet(-bytes) >= 0) {
                 return;
             }
-            long reserve = Math.min(RESERVE_MAX, totalBytes(kind.directory) / RESERVE_PART)
-                    / (kind.ofCoordinators ? COORDINATORS_LEAVE : 1);
+            long reserve = reserveBytes(totalBytes(kind.directory)) / (kind.ofCoordinators ? COORDINATORS_LEAVE : 1);
             long spare = usableBytes(kind.directory) - reserve;
             if (spare < bytes) {
                 unchecked.set(0);
