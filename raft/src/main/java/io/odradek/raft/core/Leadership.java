@@ -40,6 +40,11 @@ final class Leadership {
 
     long transferDeadlineNanos;
 
+    /** An index that the followers committed before the leader's own disk had it, and when that was noticed. */
+    long overtakenIndex;
+
+    long overtakenNanos;
+
     private final Map<Integer, Progress> followers = new LinkedHashMap<>();
     private final ArrayDeque<Charge> uncommitted = new ArrayDeque<>();
     private long uncommittedBytes;

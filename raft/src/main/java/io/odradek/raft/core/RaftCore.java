@@ -121,6 +121,7 @@ public final class RaftCore {
         long beat = state.leadership == null ? 0 : state.leadership.nextHeartbeatNanos;
         replication.tick();
         transfer.tick();
+        transfer.leaveHungDisk();
         if (state.leadership != null && state.leadership.nextHeartbeatNanos != beat) {
             transfer.push();
         }

@@ -8,6 +8,9 @@ import io.odradek.raft.RaftMessage.TimeoutNow;
  */
 final class Transfer {
 
+    /** For how many election timeouts the leader's disk may lack a committed entry. */
+    private static final int DISK_LAG_TIMEOUTS = 5;
+
     private final CoreState state;
 
     Transfer(CoreState state) {
@@ -67,6 +70,24 @@ final class Transfer {
         Progress target = leading.follower(leading.transferTarget);
         if (target != null && target.matchIndex == state.log.lastIndex()) {
             state.send(target.id, new TimeoutNow(state.term));
+        }
+    }
+
+    /**
+     * Hands over if the leader's disk hangs. Its followers can commit without it, but it cannot read its log for one that falls
+     * behind. Disks that are equally slow commit no sooner than the leader's, and cause no transfer.
+     */
+    void leaveHungDisk() {
+        Leadership leading = state.leadership;
+        if (leading == null || leading.transferring) {
+            return;
+        }
+        if (state.durableIndex() >= leading.overtakenIndex) {
+            leading.overtakenIndex = state.commitIndex;
+            leading.overtakenNanos = state.now;
+        } else if (state.now - leading.overtakenNanos >= DISK_LAG_TIMEOUTS * state.electionTimeoutNanos()) {
+            leading.overtakenNanos = state.now;
+            begin();
         }
     }
 
