@@ -17,6 +17,10 @@ import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
 import io.odradek.broker.fetch.FetchSessions;
+import io.odradek.broker.health.DiskProbe;
+import io.odradek.broker.health.HealthMonitor;
+import io.odradek.broker.health.PeerProbe;
+import io.odradek.broker.health.TimedDisk;
 import io.odradek.broker.metadata.BrokerSession;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataFollower;
@@ -79,7 +83,9 @@ public final class BrokerCore {
     private final MetadataView view = new MetadataView();
     private final MetadataFollower follower;
     private final TopicConfigs configs;
+    private final TimedDisk disk;
     private final ReplicaService replicas;
+    private final HealthMonitor health;
     private final HostedCoordinators<GroupCoordinator> groups;
     private final GroupEvents groupEvents = new GroupEvents();
     private final HostedCoordinators<TransactionCoordinator> transactions;
@@ -103,6 +109,7 @@ public final class BrokerCore {
      * @param shards own partitions and connections
      * @param control owns what is the node's alone
      * @param io runs what waits for a disk
+     * @param probeIo runs the disk probe, and nothing else
      * @param random thread-safe
      * @param fatal called when this broker cannot go on; its process must end
      */
@@ -111,6 +118,7 @@ public final class BrokerCore {
             List<Shard> shards,
             Shard control,
             Executor io,
+            Executor probeIo,
             ControlTransport transport,
             PeerTransport peers,
             RandomGenerator random,
@@ -132,10 +140,19 @@ public final class BrokerCore {
                 config.get(NodeKeys.QUORUM_BACKOFF_MS),
                 ground.fatal());
         this.configs = TopicConfigs.ofBroker(config.given(), plan.nodeId());
+        this.disk = new TimedDisk(ground.disk(), ground.control()::nanoTime);
         this.replicas = openReplicas();
         var budgets = CoordinatorBudgets.of(config, ground.limits().heapBytes());
         this.groups = openGroups(budgets);
         this.transactions = openTransactions(budgets);
+        this.health = new HealthMonitor(
+                ground.control(),
+                view,
+                replicas,
+                disk,
+                new DiskProbe(ground.disk(), ground.control(), ground.probeIo()),
+                new PeerProbe(ground.control(), ground.peers(), view, plan.interBrokerListener()),
+                config.get(NodeKeys.SLOW_FSYNC_MS));
         this.shares = new HostedCoordinators<>(
                 new CoordinatorKind<>(
                         CoordinatorTopics.SHARES,
@@ -176,7 +193,7 @@ public final class BrokerCore {
 
     private ReplicaService openReplicas() throws IOException {
         var under = new ReplicaGround(
-                ground.disk(),
+                disk,
                 new PartitionShards(ground.shards()),
                 ground.control(),
                 ground.io(),
@@ -286,6 +303,8 @@ public final class BrokerCore {
             opened.cordonedLogDirs(ids);
         }));
         replicas.countedOn(opened::isCountedOn);
+        opened.reportHealth(health);
+        var _ = opened.registered().thenRun(health::start);
         follower.start();
         opened.start();
     }
@@ -335,6 +354,10 @@ public final class BrokerCore {
         return replicas;
     }
 
+    public HealthMonitor health() {
+        return health;
+    }
+
     ClientReports clientReports() {
         return clientReports;
     }
@@ -368,6 +391,7 @@ public final class BrokerCore {
     /** Flushes and closes the logs, in order; nothing is served any more. */
     public CompletableFuture<Void> close() {
         follower.stop();
+        health.stop();
         return replicas.close(true);
     }
 

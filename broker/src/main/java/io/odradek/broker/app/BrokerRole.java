@@ -79,6 +79,7 @@ final class BrokerRole implements AutoCloseable {
     private final Shards shards;
     private final Disk disk;
     private final ThreadPoolExecutor io;
+    private final ThreadPoolExecutor probeIo = IoPool.named("odradek-disk-probe-", 1);
     private final GrpcControlTransport transport;
     private final KafkaPort port;
     private final BrokerCore core;
@@ -125,6 +126,7 @@ final class BrokerRole implements AutoCloseable {
                             shards.all(),
                             shards.control(),
                             io,
+                            probeIo,
                             transport,
                             new PeerClient(
                                     shards,
@@ -305,6 +307,7 @@ final class BrokerRole implements AutoCloseable {
         transport.close();
         shards.close();
         io.shutdown();
+        probeIo.shutdown();
     }
 
     private static void await(CompletableFuture<Void> done, long timeoutMs, String what) {

@@ -13,6 +13,10 @@ final class IoPool {
     private IoPool() {}
 
     static ThreadPoolExecutor of(int threads) {
+        return named("odradek-io-", threads);
+    }
+
+    static ThreadPoolExecutor named(String prefix, int threads) {
         AtomicInteger number = new AtomicInteger();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads,
@@ -21,7 +25,7 @@ final class IoPool {
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(QUEUED_MAX),
                 task -> Thread.ofPlatform()
-                        .name("odradek-io-" + number.incrementAndGet())
+                        .name(prefix + number.incrementAndGet())
                         .daemon(true)
                         .unstarted(task),
                 new ThreadPoolExecutor.CallerRunsPolicy());

@@ -30,16 +30,23 @@ final class NodeHealth {
     /** Reasons in sentences; none where the answer is yes. */
     List<String> against(Probe probe) {
         return switch (probe) {
-            case LIVE -> List.of();
+            case LIVE -> againstLive();
             case READY -> againstReady();
             case CAUGHT_UP -> againstCaughtUp();
             case SAFE_TO_STOP -> againstStop();
         };
     }
 
+    private List<String> againstLive() {
+        return broker == null ? List.of() : broker.health().status().againstLive();
+    }
+
     private List<String> againstReady() {
-        return broker == null || broker.isInService()
-                ? List.of()
+        if (broker == null) {
+            return List.of();
+        }
+        return broker.isInService()
+                ? broker.health().status().againstReady()
                 : List.of(replicas(broker).whyOutOfService(broker.incarnationId()));
     }
 
@@ -65,6 +72,10 @@ final class NodeHealth {
     }
 
     private List<String> againstStop() {
+        if (!againstLive().isEmpty()) {
+            // No partition can commit on a hung disk, so waiting protects nothing.
+            return List.of();
+        }
         List<String> reasons = new ArrayList<>();
         if (voters != null) {
             reasons.addAll(new QuorumHealth(voters.ask(), nodeId).againstStop());

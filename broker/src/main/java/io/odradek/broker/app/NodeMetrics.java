@@ -9,6 +9,7 @@ import io.odradek.broker.metrics.ClientMetrics;
 import io.odradek.broker.metrics.CoordinatorMetrics;
 import io.odradek.broker.metrics.FetchSessionMetrics;
 import io.odradek.broker.metrics.GcMetrics;
+import io.odradek.broker.metrics.GrayFailureMetrics;
 import io.odradek.broker.metrics.GroupMetrics;
 import io.odradek.broker.metrics.IdentityMetrics;
 import io.odradek.broker.metrics.IntegrityMetrics;
@@ -67,6 +68,7 @@ final class NodeMetrics {
                     new LogSizes(core.replicas()),
                     new GroupMetrics(core.groups(), core.view(), core.replicas()),
                     new IntegrityMetrics(core.replicas().integrityStats()),
+                    new GrayFailureMetrics(core.health()),
                     new QuotaMetrics(broker.quotas().throttled()),
                     new QueueMetrics(core.queues().figures()),
                     new ClientMetrics(core.clientReports()));

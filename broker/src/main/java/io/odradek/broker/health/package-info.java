@@ -1,6 +1,6 @@
 /**
  * What the routes below {@code /health} answer, and why: rules over the metadata and the state of the quorum.
- * Nothing here asks anybody; {@code broker.app} brings the facts.
+ * Also the probes of disks and peers from which the controller detects gray failures.
  */
 @NullMarked
 package io.odradek.broker.health;

@@ -71,6 +71,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     /** Up to where the controller had metadata when it last counted on this broker. */
     private volatile long countedOnAtOffset;
 
+    private @Nullable HealthExchange health;
     private long heartbeatNanos;
     private long unfenceAtOffset = Long.MAX_VALUE;
     private long registerByNanos;
@@ -125,6 +126,11 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         this.countedOnUntilNanos = shard.nanoTime();
         this.inServiceUntilNanos = countedOnUntilNanos;
         view.addListener(this);
+    }
+
+    /** Adds health reports to the heartbeats. Call it before {@link #start}. */
+    public void reportHealth(HealthExchange exchange) {
+        health = exchange;
     }
 
     /** Begins to register. */
@@ -349,6 +355,9 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
 
     private void onAck(HeartbeatAck ack) {
         committed.accept(ack.getMetadataOffset());
+        if (health != null) {
+            health.onVerdict(ack.getHealth());
+        }
         if (fenced != ack.getFenced()) {
             fenced = ack.getFenced();
             // The last words are Apache's: Testcontainers waits for them.
@@ -487,8 +496,12 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         awaitAnswer();
         heartbeatNanos = shard.nanoTime();
         told = true;
+        Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
+        if (health != null) {
+            health.report().ifPresent(heartbeat::setHealth);
+        }
         stream.send(SessionRequest.newBuilder()
-                .setHeartbeat(Heartbeat.newBuilder()
+                .setHeartbeat(heartbeat
                         .setBrokerEpoch(brokerEpoch)
                         .setMetadataOffset(view.current().offset())
                         .setWantFence(fenced && remembering)

@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -199,6 +200,11 @@ public final class ReplicaService implements MetadataListener {
      */
     public void countedOn(LongPredicate countedOn) {
         everywhere(part -> part.countedOn(countedOn));
+    }
+
+    /** Keeps these brokers out of every ISR that is large enough without them. */
+    public void demoted(Set<Integer> brokers) {
+        everywhere(part -> part.demoted(brokers));
     }
 
     /** Has each shard do something with its part. */

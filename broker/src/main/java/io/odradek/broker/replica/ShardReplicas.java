@@ -54,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
@@ -338,6 +339,16 @@ public final class ShardReplicas {
     void apply(ClusterImage newer, Collection<PartitionUpdate> updates, boolean brokersChanged) {
         shard.brokers().image(newer);
         partitions.apply(updates, brokersChanged);
+    }
+
+    void demoted(Set<Integer> brokers) {
+        shard.brokers().demoted(brokers);
+        partitions.apply(List.of(), true);
+    }
+
+    /** The leaders from which fetches fail or are overdue. */
+    public List<Integer> stalledLeaders() {
+        return fetchers.stalledLeaders();
     }
 
     /** Every replica in it goes out of service; where they are known to be, they stay. */

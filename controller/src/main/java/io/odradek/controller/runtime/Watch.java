@@ -3,6 +3,8 @@ package io.odradek.controller.runtime;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.control.HealthReport;
+import io.odradek.wire.control.HealthVerdict;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedSet;
@@ -132,11 +134,37 @@ public final class Watch implements ControllerLoop.LeadershipListener {
                         fenceExpired();
                         electMissingLeaders();
                         recoverReplicas();
+                        withdrawDemoted();
                         rebalance();
                         schedule(term);
                     }
                 },
                 TICK_NANOS);
+    }
+
+    /** Takes the health report of an accepted heartbeat, if it had one, and returns the verdict for the response. */
+    public HealthVerdict healthReported(int brokerId, @Nullable HealthReport report) {
+        @Nullable ControllerState state = loop.state();
+        if (state == null) {
+            return HealthVerdict.getDefaultInstance();
+        }
+        state.sessions().health().receive(brokerId, report);
+        return state.sessions().health().verdict();
+    }
+
+    private void withdrawDemoted() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.reviewHealth(loop.nowMs())) {
+            HealthVerdict verdict = state.sessions().health().verdict();
+            loop.submit(ControllerState.withdrawDemoted(), answer -> {
+                if (answer instanceof Answer.Done<Integer>(Integer changed) && changed > 0) {
+                    LOG.info(
+                            "Changed the leader or ISR of {} partitions to avoid demoted brokers {}",
+                            changed,
+                            verdict.getDemotedMap());
+                }
+            });
+        }
     }
 
     /** Acts on replica reports, if there are any to act on. */

@@ -12,12 +12,14 @@ import io.odradek.controller.state.Heartbeat;
 import io.odradek.controller.state.Registration;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HeartbeatAck;
 import io.odradek.wire.control.Refused;
 import io.odradek.wire.control.Registered;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,7 +92,11 @@ final class SessionStream implements StreamObserver<SessionRequest> {
             }
             case HEARTBEAT -> {
                 Heartbeat heartbeat = Mapping.heartbeat(brokerId, id, request.getHeartbeat());
-                loop.submit(ControllerState.heartbeat(heartbeat), this::heard);
+                @Nullable
+                HealthReport health = request.getHeartbeat().hasHealth()
+                        ? request.getHeartbeat().getHealth()
+                        : null;
+                loop.submit(ControllerState.heartbeat(heartbeat), answer -> heard(answer, health));
                 watch.recoverReplicas();
             }
             // Its leaderships have moved, or it does not care: either way it leaves now.
@@ -120,7 +126,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
         }
     }
 
-    private void heard(Answer<Heartbeat.Reply> answer) {
+    private void heard(Answer<Heartbeat.Reply> answer, @Nullable HealthReport health) {
         loop.brokerHeard();
         if (!(answer instanceof Answer.Done<Heartbeat.Reply>(Heartbeat.Reply reply))) {
             notDone(answer);
@@ -131,6 +137,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
                     .setHeartbeatAck(HeartbeatAck.newBuilder()
                             .setFenced(reply.fenced())
                             .setShouldShutDown(reply.shouldShutDown())
+                            .setHealth(watch.healthReported(brokerId, health))
                             .setMetadataOffset(loop.committed().offset())
                             .addAllControllers(controllers.all()))
                     .build());

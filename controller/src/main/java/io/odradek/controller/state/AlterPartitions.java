@@ -134,6 +134,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
                             .formatted(item.partitionEpoch(), name, now.partitionEpoch()));
         }
         validateMembers(view, item, name, now);
+        refuseDemoted(view, item, name, now);
         if (item.recovering() && !now.recovering()) {
             throw new Refusal(ErrorCode.INVALID_REQUEST, name + " has recovered and cannot go back.");
         }
@@ -173,6 +174,21 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
                         ErrorCode.INELIGIBLE_REPLICA,
                         "Broker %d has restarted since (epoch %d, now %d) and must catch up with %s first."
                                 .formatted(member.brokerId(), member.brokerEpoch(), broker.epoch(), name));
+            }
+        }
+    }
+
+    /** A demoted broker joins only an ISR that is too small to accept writes. */
+    private static void refuseDemoted(View view, Item item, String name, PartitionImage now) throws Refusal {
+        for (Member member : item.newIsr()) {
+            int id = member.brokerId();
+            if (view.sessions().health().isDemoted(id) && !now.isr().contains(id)) {
+                String topic = view.image().topic(item.topicId()).orElseThrow().name();
+                if (now.isr().size() >= view.configs().minInsyncReplicas(topic)) {
+                    throw new Refusal(
+                            ErrorCode.INELIGIBLE_REPLICA,
+                            "Broker %d is demoted and cannot join the ISR of %s.".formatted(id, name));
+                }
             }
         }
     }

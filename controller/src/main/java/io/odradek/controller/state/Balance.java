@@ -25,7 +25,7 @@ final class Balance {
             boolean settled = sessions.inServiceMs(id, nowMs) >= settings.leaderReturnDelayMs();
             boolean lacksMuch =
                     index.away(id) * 100L > (long) index.preferences(id) * settings.leaderImbalancePercent();
-            if (!settled) {
+            if (!settled || sessions.health().isDemoted(id)) {
                 returning.remove(id);
             } else if (lacksMuch) {
                 returning.add(id);

@@ -201,6 +201,11 @@ public final class ControllerState {
         return (state, now, next) -> ReplicaRecovery.decide(state.view(now, next));
     }
 
+    /** Takes leaderships and ISR memberships from demoted brokers; replies with the number of partitions changed. */
+    public static Command<Integer> withdrawDemoted() {
+        return (state, now, next) -> DemotedReplicas.withdraw(state.view(now, next));
+    }
+
     /** The rest of what {@code decision} began, to be decided once it is accepted. */
     public static <R> @Nullable Command<R> rest(Decision<R> decision) {
         Decision.@Nullable Rest<R> rest = decision.rest();
@@ -208,6 +213,12 @@ public final class ControllerState {
     }
 
     // What the shell hears about brokers outside of commands.
+
+    /** Compares the brokers' health reports; returns whether {@link #withdrawDemoted} may have something to do. */
+    public boolean reviewHealth(long nowMs) {
+        return sessions.health().review(view(nowMs, image.offset() + 1))
+                && !sessions.health().demoted().isEmpty();
+    }
 
     /** Looks whether leaderships should return to preferred replicas. */
     public boolean leadersDue(long nowMs) {

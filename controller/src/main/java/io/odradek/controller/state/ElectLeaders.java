@@ -93,7 +93,7 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
                                 .formatted(partition.replicas(), target.topic(), target.partition()))
                 : new Refusal(
                         ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
-                        "Broker %d, the preferred leader of %s-%d, is not in its ISR %s."
+                        "Broker %d, the preferred leader of %s-%d, is not in its ISR %s, or is demoted."
                                 .formatted(
                                         partition.replicas().getFirst(),
                                         target.topic(),

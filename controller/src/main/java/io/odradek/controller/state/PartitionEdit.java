@@ -111,6 +111,11 @@ final class PartitionEdit {
         return this;
     }
 
+    /** Shrinks the ISR, unless the partition would then refuse writes. */
+    PartitionEdit isrIfSufficient(List<Integer> smaller) {
+        return smaller.size() >= minInsyncReplicas ? isr(smaller) : this;
+    }
+
     /** The replica of {@code brokerId} is in {@code directory}. */
     PartitionEdit assign(int brokerId, UUID directory) {
         assignments.put(brokerId, directory);
@@ -220,14 +225,15 @@ final class PartitionEdit {
     }
 
     private int elect(List<Integer> inSync) {
+        List<Integer> candidates = view.sessions().health().preferHealthy(inSync);
         int preferred = replicas.getFirst();
-        if (election == Election.PREFERRED && inSync.contains(preferred)) {
+        if (election == Election.PREFERRED && candidates.contains(preferred)) {
             return preferred;
         }
-        if (inSync.contains(old.leader())) {
+        if (candidates.contains(old.leader())) {
             return old.leader();
         }
-        return firstActive(inSync);
+        return firstActive(candidates);
     }
 
     private List<Integer> trustedAndActive(List<Integer> members) {

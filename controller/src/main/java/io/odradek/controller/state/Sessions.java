@@ -31,6 +31,7 @@ public final class Sessions {
 
     private final Map<Integer, Session> byBroker = new HashMap<>();
     private final ReportedReplicas reported = new ReportedReplicas();
+    private final BrokerHealth health = new BrokerHealth();
     private long lookedMs;
     private long awakeSinceMs;
 
@@ -280,6 +281,10 @@ public final class Sessions {
 
     private boolean isOverdue(Session session, long nowMs) {
         return nowMs - Math.max(session.heardMs, awakeSinceMs) >= session.suspectMs;
+    }
+
+    public BrokerHealth health() {
+        return health;
     }
 
     ReportedReplicas reported() {

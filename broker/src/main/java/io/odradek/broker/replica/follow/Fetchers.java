@@ -7,6 +7,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.throttle.ShardThrottle;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,14 @@ public final class Fetchers {
         if (fetcher != null) {
             fetcher.progress(key);
         }
+    }
+
+    /** The leaders from which fetches fail or are overdue. */
+    public List<Integer> stalledLeaders() {
+        return byLeader.values().stream()
+                .filter(LeaderFetcher::isStalled)
+                .map(LeaderFetcher::leader)
+                .toList();
     }
 
     public void brokersChanged() {

@@ -78,6 +78,10 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
         return leader;
     }
 
+    boolean isStalled() {
+        return link.isStalled();
+    }
+
     boolean isIdle() {
         return followed.isEmpty();
     }

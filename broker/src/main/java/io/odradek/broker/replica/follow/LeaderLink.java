@@ -10,6 +10,7 @@ import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,7 @@ final class LeaderLink implements PeerLink.Events {
     private static final long BACKOFF_MIN_NANOS = 20_000_000;
     private static final long BACKOFF_MAX_NANOS = 500_000_000;
     private static final long WATCH_NANOS = 5_000_000_000L;
+    private static final long STALL_NANOS = 250_000_000;
     private static final int ERRORS_LOGGED_EVERY = 50;
 
     private final int leader;
@@ -40,6 +42,7 @@ final class LeaderLink implements PeerLink.Events {
     private long lastSent;
     private long lastAnswered;
     private long lastHeard;
+    private long parkedNanosMax;
 
     /** Who fetches. */
     interface User {
@@ -63,6 +66,15 @@ final class LeaderLink implements PeerLink.Events {
 
     boolean isConnected() {
         return connected;
+    }
+
+    /** Whether there is no working connection, or a response is overdue. A reason to probe the leader, not yet a failure. */
+    boolean isStalled() {
+        long silentNanos = shard.now() - lastHeard;
+        return failures > 0
+                || (connected
+                        ? inFlight() > 0 && silentNanos > parkedNanosMax + STALL_NANOS
+                        : silentNanos > STALL_NANOS);
     }
 
     /** How many requests wait for an answer. */
@@ -100,6 +112,7 @@ final class LeaderLink implements PeerLink.Events {
             lastHeard = shard.now();
         }
         lastSent++;
+        parkedNanosMax = TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
         link.send(request, FetchRequest.MAX_VERSION);
     }
 

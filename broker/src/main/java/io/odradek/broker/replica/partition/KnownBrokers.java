@@ -4,6 +4,7 @@ import io.odradek.broker.replica.rules.Brokers;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ public final class KnownBrokers implements Brokers {
     private final Shard shard;
     private LongPredicate countedOn = _ -> true;
     private ClusterImage image = ClusterImage.EMPTY;
+    private Set<Integer> demoted = Set.of();
 
     public KnownBrokers(Shard shard) {
         this.shard = shard;
@@ -42,6 +44,15 @@ public final class KnownBrokers implements Brokers {
     @Override
     public boolean countOnThisOne() {
         return countedOn.test(shard.nanoTime());
+    }
+
+    public void demoted(Set<Integer> brokers) {
+        demoted = brokers;
+    }
+
+    @Override
+    public boolean isDemoted(int id) {
+        return demoted.contains(id);
     }
 
     /** Whether a consumer could read from that broker, and would have it near. */

@@ -17,4 +17,9 @@ public interface Brokers {
     default boolean countOnThisOne() {
         return true;
     }
+
+    /** Whether the broker has a gray failure, and so joins only an ISR that is too small without it. */
+    default boolean isDemoted(int brokerId) {
+        return false;
+    }
 }

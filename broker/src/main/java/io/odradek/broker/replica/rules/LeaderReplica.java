@@ -304,6 +304,7 @@ final class LeaderReplica {
     private boolean mayJoin(Follower follower, long now) {
         return follower.logEnd() != Follower.UNKNOWN
                 && !follower.lagging(logEnd, rules, now)
+                && !(enoughInSync() && brokers.isDemoted(follower.id()))
                 && brokers.mayJoin(follower.id(), follower.brokerEpoch());
     }
 

@@ -99,6 +99,14 @@ public final class NodeKeys {
                     + " fenced, while most other brokers are heard in time; four times"
                     + " broker.heartbeat.interval.ms at least. A frozen host is noticed by it"
                     + " before broker.session.timeout.ms.");
+
+    public static final ConfigKey<Integer> SLOW_FSYNC_MS = ofInt(
+            "broker.slow.fsync.ms",
+            500,
+            0,
+            "Odradek's own: a broker whose fsync takes this long for 3 s, and four times as long as on most"
+                    + " other brokers, is demoted: it gives up leadership and leaves ISRs where other replicas suffice."
+                    + " So is one with a full disk or broken links to other brokers. 0 exempts this broker from all demotion.");
     public static final ConfigKey<Integer> REGISTRATION_TIMEOUT_MS = ofInt(
             "initial.broker.registration.timeout.ms",
             60_000,
@@ -140,6 +148,7 @@ public final class NodeKeys {
             QUORUM_BACKOFF_MS,
             SESSION_TIMEOUT_MS,
             SUSPECT_TIMEOUT_MS,
+            SLOW_FSYNC_MS,
             HEARTBEAT_MS,
             REGISTRATION_TIMEOUT_MS,
             CONTROLLED_SHUTDOWN,

@@ -46,12 +46,15 @@ public final class Streams {
 
     private record Link(int from, int to) {}
 
+    private record Route(int from, Address to) {}
+
     private final Scheduler scheduler;
     private final RandomGenerator random;
     private final Map<Address, Listener> listeners = new HashMap<>();
     private final Map<Integer, List<Stream>> byHost = new HashMap<>();
     private final Set<Integer> vanished = new HashSet<>();
     private final Set<Link> cut = new HashSet<>();
+    private final Set<Route> blocked = new HashSet<>();
     private final Set<Stream> stalled = new LinkedHashSet<>();
     private long delayNanosMin = 50_000;
     private long delayNanosMax = 200_000;
@@ -90,7 +93,7 @@ public final class Streams {
      * @param keepalive whether both sides notice, in seconds, that nothing arrives any more
      */
     public Stream connect(int fromHost, SimProcess process, int toHost, String service, boolean keepalive, Ear ear) {
-        Stream near = new Stream(this, fromHost, toHost, process);
+        Stream near = new Stream(this, fromHost, toHost, process, new Route(fromHost, new Address(toHost, service)));
         near.hear(ear);
         long rtt = delay() + delay();
         scheduler.after(rtt, () -> connected(near, new Address(toHost, service), keepalive));
@@ -103,12 +106,12 @@ public final class Streams {
         }
         boolean reachable = !vanished.contains(to.host) && !isCut(near.host(), to.host) && !isCut(to.host, near.host());
         Listener listener = listeners.get(to);
-        if (!reachable) {
+        if (!reachable || blocked.contains(near.route)) {
             scheduler.after(CONNECT_TIMEOUT_NANOS, () -> near.fail("connecting timed out"));
         } else if (listener == null || !listener.process.isAlive()) {
             near.fail("connection refused");
         } else {
-            Stream far = new Stream(this, to.host, near.host(), listener.process);
+            Stream far = new Stream(this, to.host, near.host(), listener.process, near.route);
             near.pair(far);
             far.pair(near);
             add(near);
@@ -196,7 +199,13 @@ public final class Streams {
         cut.add(new Link(from, to));
     }
 
+    /** Holds back both directions of the connections that {@code from} makes to one service, as a firewall does. */
+    public void block(int from, int to, String service) {
+        blocked.add(new Route(from, new Address(to, service)));
+    }
+
     public void heal() {
+        blocked.clear();
         cut.clear();
         List<Stream> waiting = List.copyOf(stalled);
         stalled.clear();
@@ -233,6 +242,7 @@ public final class Streams {
         private final Streams streams;
         private final int host;
         private final int otherHost;
+        private final Route route;
         private final SimProcess process;
         private final ArrayDeque<Parcel> onTheWay = new ArrayDeque<>();
         private int arrived;
@@ -244,7 +254,8 @@ public final class Streams {
         private int underWay;
         private @Nullable Runnable drained;
 
-        Stream(Streams streams, int host, int otherHost, SimProcess process) {
+        private Stream(Streams streams, int host, int otherHost, SimProcess process, Route route) {
+            this.route = route;
             this.streams = streams;
             this.host = host;
             this.otherHost = otherHost;
@@ -339,7 +350,7 @@ public final class Streams {
 
         /** What waits behind a cut comes before all that follows, whenever that arrives. */
         private void takeIn(Stream to) {
-            if (streams.isCut(host, otherHost)) {
+            if (streams.isCut(host, otherHost) || streams.blocked.contains(route)) {
                 streams.stalled.add(this);
                 return;
             }

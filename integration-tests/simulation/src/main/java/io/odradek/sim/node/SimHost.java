@@ -60,6 +60,7 @@ public final class SimHost {
     private final Set<UUID> incarnations = new HashSet<>();
     private int openCases;
     private long ioNanosMax;
+    private long ioDelayNanos;
     private int lives;
     private boolean lostFiles;
     private @Nullable Life life;
@@ -136,6 +137,11 @@ public final class SimHost {
         return life != null && life.process.isPaused();
     }
 
+    /** Drops the traffic of connections from {@code other} to this host's Kafka port, until the network heals. */
+    public void blockKafkaPort(SimHost other) {
+        world.streams().block(other.id(), id(), KafkaPort.SERVICE);
+    }
+
     /** Connections that it has one end of. */
     public int connections() {
         return world.streams().open(id());
@@ -201,6 +207,11 @@ public final class SimHost {
     /** File operations take up to so long from now on. */
     public void ioNanosMax(long nanos) {
         ioNanosMax = nanos;
+    }
+
+    /** File operations that begin from now on take so much longer. */
+    public void delayIo(long nanos) {
+        ioDelayNanos = nanos;
     }
 
     public long plannedIoNanosMax() {
@@ -395,6 +406,7 @@ public final class SimHost {
                             shards,
                             control,
                             io(4),
+                            io(1),
                             new ControlStreams(
                                     world.streams(), world.bugs(), id(), process, control, plan.controllers()),
                             new PeerStreams(world.streams(), world.bugs(), id(), process),
@@ -413,8 +425,8 @@ public final class SimHost {
         private Executor io(int threads) {
             List<Executor> lanes = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
-                lanes.add(process.newLane(
-                        () -> random.nextLong(FASTEST_IO_NANOS, Math.max(ioNanosMax, FASTEST_IO_NANOS) + 1)));
+                lanes.add(process.newLane(() ->
+                        ioDelayNanos + random.nextLong(FASTEST_IO_NANOS, Math.max(ioNanosMax, FASTEST_IO_NANOS) + 1)));
             }
             int[] next = {0};
             return task -> {

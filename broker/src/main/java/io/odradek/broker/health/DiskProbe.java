@@ -1,0 +1,96 @@
+package io.odradek.broker.health;
+
+import io.odradek.broker.replica.store.SparingDisk;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes and fsyncs one byte in each log directory. Unlike the fsyncs of logs, this is the same work on every broker whatever its
+ * load, so the results can be compared, and it continues on a broker that no longer receives records. Confined to the control shard.
+ */
+public final class DiskProbe {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskProbe.class);
+    private static final String FILE = ".disk-probe";
+
+    /** A disk is full once a batch of the default maximum size no longer fits. */
+    private static final long BATCH_BYTES = 1 << 20;
+
+    private record Result(long ms, boolean full) {}
+
+    private final Disk disk;
+    private final Shard control;
+    private final Executor io;
+    private final Map<Path, Result> results = new HashMap<>();
+    private boolean inFlight;
+    private long sinceNanos;
+
+    /** @param io runs nothing else, so that a busy I/O pool does not look like a slow disk */
+    public DiskProbe(Disk disk, Shard control, Executor io) {
+        this.disk = disk;
+        this.control = control;
+        this.io = io;
+    }
+
+    /** Begins a round, unless the previous one is still in flight. */
+    void probe(List<Path> directories) {
+        if (!inFlight) {
+            results.keySet().retainAll(directories);
+            next(directories.iterator());
+        }
+    }
+
+    /** Of the slowest directory. */
+    long latencyMs() {
+        return results.values().stream().mapToLong(Result::ms).reduce(inFlightMs(), Math::max);
+    }
+
+    boolean isFull() {
+        return results.values().stream().anyMatch(Result::full);
+    }
+
+    private long inFlightMs() {
+        return inFlight ? TimeUnit.NANOSECONDS.toMillis(control.nanoTime() - sinceNanos) : 0;
+    }
+
+    private void next(Iterator<Path> directories) {
+        inFlight = directories.hasNext();
+        if (inFlight) {
+            Path directory = directories.next();
+            sinceNanos = control.nanoTime();
+            io.execute(() -> {
+                boolean full = syncAndCheckFull(directory);
+                control.execute(() -> {
+                    results.put(directory, new Result(inFlightMs(), full));
+                    next(directories);
+                });
+            });
+        }
+    }
+
+    private boolean syncAndCheckFull(Path directory) {
+        try (DiskFile file = disk.open(directory.resolve(FILE), Disk.Mode.CREATE)) {
+            file.write(ByteBuffer.allocate(1), 0);
+            file.sync();
+            return disk.usableBytes(directory) < SparingDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES;
+        } catch (DiskFullException e) {
+            return true;
+        } catch (IOException e) {
+            // Whether a directory has failed is decided by the I/O on its logs.
+            LOG.debug("Failed to probe {}", directory, e);
+            return false;
+        }
+    }
+}

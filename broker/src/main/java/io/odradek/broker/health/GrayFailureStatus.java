@@ -1,0 +1,47 @@
+package io.odradek.broker.health;
+
+import io.odradek.wire.control.Demotion;
+import java.util.List;
+
+/**
+ * What a broker knows of its own gray failures, and what follows for its health routes.
+ *
+ * @param fsyncMs the latency of its slowest log directory, or the age of an fsync that has not returned
+ */
+public record GrayFailureStatus(Demotion demotion, long fsyncMs) {
+    private static final long HUNG_MS = 30_000;
+
+    public boolean isDemoted() {
+        return demotion != Demotion.NOT_DEMOTED;
+    }
+
+    /** A restart is called for only if this disk hangs while the others work: it does not cure an outage of shared storage. */
+    public List<String> againstLive() {
+        return isDemoted() ? hung() : List.of();
+    }
+
+    public List<String> againstReady() {
+        return switch (demotion) {
+            case NOT_DEMOTED -> hung();
+            case SLOW_DISK ->
+                demoted(
+                        "its disk is much slower than those of the other brokers (latest fsync: %d ms). Check the disks of log.dirs."
+                                .formatted(fsyncMs));
+            case FULL_DISK -> demoted("a log directory is full. Free some space in log.dirs.");
+            case UNREACHABLE ->
+                demoted(
+                        "connections between it and other brokers fail. Check the network and the advertised inter-broker listener.");
+            case UNRECOGNIZED -> demoted("see the log of the active controller.");
+        };
+    }
+
+    private static List<String> demoted(String reason) {
+        return List.of("This broker is demoted: " + reason);
+    }
+
+    private List<String> hung() {
+        return fsyncMs < HUNG_MS
+                ? List.of()
+                : List.of("An fsync has taken %d s. Check the disks of log.dirs.".formatted(fsyncMs / 1000));
+    }
+}

@@ -1,0 +1,166 @@
+package io.odradek.broker.health;
+
+import io.odradek.broker.config.LogDirs;
+import io.odradek.broker.metadata.HealthExchange;
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.net.Durations;
+import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.control.Demotion;
+import io.odradek.wire.control.HealthReport;
+import io.odradek.wire.control.HealthVerdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Probes this broker's disks and peers once a second, reports the results to the controller, and applies its verdict. Confined to
+ * the control shard, except where noted.
+ */
+public final class HealthMonitor implements HealthExchange {
+    private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+    private static final long INTERVAL_NANOS = 1_000_000_000;
+
+    /** The fsync of a whole segment can take seconds on a healthy disk, so a log's fsync counts only from this age on. */
+    private static final long STALLED_MS = 10_000;
+
+    private final Shard control;
+    private final MetadataView view;
+    private final ReplicaService replicas;
+    private final TimedDisk disk;
+    private final DiskProbe diskProbe;
+    private final PeerProbe peerProbe;
+    private final long slowFsyncMs;
+    private HealthVerdict verdict = HealthVerdict.getDefaultInstance();
+    private Set<Integer> stalledLeaders = Set.of();
+    private boolean gathering;
+    private volatile boolean stopped;
+    private volatile GrayFailureStatus status = new GrayFailureStatus(Demotion.NOT_DEMOTED, 0);
+
+    /** @param slowFsyncMs {@code broker.slow.fsync.ms} */
+    public HealthMonitor(
+            Shard control,
+            MetadataView view,
+            ReplicaService replicas,
+            TimedDisk disk,
+            DiskProbe diskProbe,
+            PeerProbe peerProbe,
+            long slowFsyncMs) {
+        this.control = control;
+        this.view = view;
+        this.replicas = replicas;
+        this.disk = disk;
+        this.diskProbe = diskProbe;
+        this.peerProbe = peerProbe;
+        this.slowFsyncMs = slowFsyncMs;
+    }
+
+    /** Thread-safe. */
+    public void start() {
+        control.execute(this::tick);
+    }
+
+    /** Thread-safe. */
+    public void stop() {
+        stopped = true;
+    }
+
+    /** Thread-safe. */
+    public GrayFailureStatus status() {
+        return status;
+    }
+
+    /** Thread-safe. */
+    public Durations fsyncLatencies() {
+        return disk.latencies();
+    }
+
+    @Override
+    public Optional<HealthReport> report() {
+        if (slowFsyncMs == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(HealthReport.newBuilder()
+                .setFsyncMs(fsyncMs())
+                .setSlowFsyncMs(slowFsyncMs)
+                .setDiskFull(diskProbe.isFull())
+                .addAllUnreachableBrokers(peerProbe.unreachable())
+                .putAllDemotedValue(verdict.getDemotedValueMap())
+                .build());
+    }
+
+    @Override
+    public void onVerdict(HealthVerdict next) {
+        if (stopped || next.equals(verdict)) {
+            return;
+        }
+        if (!next.getDemotedMap().equals(verdict.getDemotedMap())) {
+            replicas.demoted(Set.copyOf(next.getDemotedMap().keySet()));
+        }
+        verdict = next;
+        updateStatus();
+        probePeers();
+    }
+
+    private void tick() {
+        if (stopped) {
+            peerProbe.probe(List.of());
+            return;
+        }
+        updateStatus();
+        diskProbe.probe(replicas.directories().states().stream()
+                .filter(LogDirs.State::online)
+                .map(LogDirs.State::path)
+                .toList());
+        if (gathering) {
+            // An event loop is blocked.
+            probePeers();
+        } else {
+            gatherStalledLeaders();
+        }
+        control.schedule(this::tick, INTERVAL_NANOS);
+    }
+
+    private void gatherStalledLeaders() {
+        gathering = true;
+        var _ = replicas.gather(ShardReplicas::stalledLeaders)
+                .thenAccept(byShard -> control.execute(() -> {
+                    gathering = false;
+                    stalledLeaders = byShard.stream().flatMap(List::stream).collect(Collectors.toSet());
+                    probePeers();
+                }));
+    }
+
+    private void probePeers() {
+        peerProbe.probe(view.current().brokers().values().stream()
+                .filter(broker -> !broker.fenced() && broker.id() != replicas.brokerId())
+                .map(BrokerImage::id)
+                .filter(id -> verdict.getProbePeers() || stalledLeaders.contains(id))
+                .toList());
+    }
+
+    private long fsyncMs() {
+        long oldestMs = disk.oldestInFlightMs();
+        return Math.max(diskProbe.latencyMs(), oldestMs >= STALLED_MS ? oldestMs : 0);
+    }
+
+    private void updateStatus() {
+        GrayFailureStatus before = status;
+        var now = new GrayFailureStatus(
+                verdict.getDemotedOrDefault(replicas.brokerId(), Demotion.NOT_DEMOTED), fsyncMs());
+        status = now;
+        if (now.isDemoted() && now.demotion() != before.demotion()) {
+            now.againstReady().forEach(LOG::warn);
+        } else if (before.isDemoted() && !now.isDemoted()) {
+            LOG.info("This broker is no longer demoted.");
+        }
+        if (now.fsyncMs() >= STALLED_MS && before.fsyncMs() < STALLED_MS) {
+            LOG.warn("An fsync has taken {} ms. Check the disks of log.dirs.", now.fsyncMs());
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.odradek.broker.health;
+
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.net.PeerCalls;
+import io.odradek.broker.net.PeerTransport;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.message.ApiVersionsRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Checks with ApiVersions requests whether other brokers respond on their inter-broker listener. It holds no connection while no
+ * broker is in doubt. Confined to the control shard.
+ */
+public final class PeerProbe {
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
+
+    private final Shard control;
+    private final PeerCalls calls;
+    private final Map<Integer, Long> unansweredSince = new TreeMap<>();
+
+    public PeerProbe(Shard control, PeerTransport peers, MetadataView view, String listener) {
+        this.control = control;
+        this.calls = new PeerCalls(
+                control,
+                peers,
+                id -> Optional.ofNullable(view.current().brokers().get(id))
+                        .flatMap(broker -> broker.endpoint(listener))
+                        .map(endpoint -> new PeerCalls.Address(endpoint.host(), endpoint.port())));
+    }
+
+    /** Sends one request to each of {@code brokers}, and forgets all others. */
+    void probe(List<Integer> brokers) {
+        unansweredSince.keySet().retainAll(brokers);
+        if (brokers.isEmpty()) {
+            calls.close();
+        }
+        for (int id : brokers) {
+            unansweredSince.putIfAbsent(id, control.nanoTime());
+            calls.call(id, ApiVersionsRequest.builder().build(), (short) 0, response -> {
+                if (response != null) {
+                    unansweredSince.remove(id);
+                }
+            });
+        }
+    }
+
+    List<Integer> unreachable() {
+        return unansweredSince.entrySet().stream()
+                .filter(since -> control.nanoTime() - since.getValue() >= TIMEOUT_NANOS)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,95 @@
+package io.odradek.controller.state;
+
+import io.odradek.wire.control.Demotion;
+import io.odradek.wire.control.HealthReport;
+import io.odradek.wire.control.HealthVerdict;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The brokers' health reports, and which brokers are demoted for a gray failure. Not replicated: a new active controller inherits
+ * the demotions from the first reports that it receives. Confined to its owner.
+ */
+public final class BrokerHealth {
+    private static final long REVIEW_MS = 250;
+
+    private final SortedMap<Integer, HealthReport> reports = new TreeMap<>();
+    private final SortedMap<Integer, DemotionHysteresis> brokers = new TreeMap<>();
+    private HealthVerdict verdict = HealthVerdict.getDefaultInstance();
+    private long reviewedMs;
+
+    /** @param report null from a broker that does not take part */
+    public void receive(int brokerId, @Nullable HealthReport report) {
+        if (report == null) {
+            reports.remove(brokerId);
+            brokers.put(brokerId, new DemotionHysteresis(Demotion.NOT_DEMOTED));
+        } else if (reports.put(brokerId, report) == null) {
+            report.getDemotedMap().forEach((id, why) -> {
+                if (why != Demotion.UNRECOGNIZED) {
+                    brokers.putIfAbsent(id, new DemotionHysteresis(why));
+                }
+            });
+            brokers.putIfAbsent(brokerId, new DemotionHysteresis(Demotion.NOT_DEMOTED));
+            publish(verdict.getProbePeers());
+        }
+    }
+
+    public HealthVerdict verdict() {
+        return verdict;
+    }
+
+    Set<Integer> demoted() {
+        return verdict.getDemotedMap().keySet();
+    }
+
+    boolean isDemoted(int brokerId) {
+        return verdict.containsDemoted(brokerId);
+    }
+
+    /** Those of {@code candidates} that are not demoted; all of them if all are. */
+    List<Integer> preferHealthy(List<Integer> candidates) {
+        if (verdict.getDemotedCount() == 0 || demoted().containsAll(candidates)) {
+            return candidates;
+        }
+        return candidates.stream().filter(id -> !isDemoted(id)).toList();
+    }
+
+    /** Compares the latest reports; returns false if that is not due yet. */
+    boolean review(View view) {
+        if (Math.abs(view.nowMs() - reviewedMs) < REVIEW_MS) {
+            return false;
+        }
+        reviewedMs = view.nowMs();
+        reports.keySet().removeIf(id -> !view.isActive(id));
+        brokers.keySet().removeIf(id -> !view.image().brokers().containsKey(id));
+        SortedMap<Integer, HealthReport> current = new TreeMap<>(reports);
+        current.keySet().removeAll(view.sessions().unheard(view.nowMs()));
+        var comparison = new HealthComparison(current, demoted());
+        Map<Integer, Demotion> outliers = comparison.outliers();
+        brokers.forEach((id, broker) -> {
+            if (current.containsKey(id)) {
+                // A fixed step, because a pause of this controller is no evidence.
+                broker.observe(outliers.getOrDefault(id, Demotion.NOT_DEMOTED), REVIEW_MS);
+            }
+        });
+        publish(comparison.hasBrokenLinks());
+        return true;
+    }
+
+    private void publish(boolean brokenLinks) {
+        HealthVerdict.Builder next = HealthVerdict.newBuilder().setProbePeers(brokenLinks);
+        brokers.forEach((id, broker) -> {
+            if (broker.demotion() != Demotion.NOT_DEMOTED) {
+                next.putDemoted(id, broker.demotion());
+            }
+            if (broker.demotion() == Demotion.UNREACHABLE && reports.containsKey(id)) {
+                next.setProbePeers(true);
+            }
+        });
+        verdict = next.build();
+    }
+}

@@ -1,0 +1,80 @@
+package io.odradek.it;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.NodeProcess;
+import io.odradek.it.cluster.Ports;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.disk.FailingDisk;
+import io.odradek.it.explain.AilingDisk;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(LogTails.class)
+final class GrayFailureIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(25);
+
+    private final int port = Ports.free();
+
+    @Test
+    void aNodeWhoseFsyncHangsGivesUpItsPartitionsAndReportsIt() throws Exception {
+        ClusterSpec spec = ClusterSpec.combined("gray", 3)
+                .with("metrics.listener", "127.0.0.{node}:" + port)
+                .withEnvironment("KAFKA_OPTS", "-Dodradek.disk=" + AilingDisk.class.getName())
+                .withEnvironment("CLASSPATH", classesOf(AilingDisk.class) + ":" + classesOf(FailingDisk.class));
+        try (var cluster = ProcessCluster.start(spec);
+                var producer =
+                        new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {
+            cluster.createTopic("t", 3, 3, Map.of("min.insync.replicas", "2"));
+            writeToAll(producer);
+            NodeProcess sick = cluster.activeController();
+            Path hang = Files.writeString(Path.of(sick.config().dataDir() + ".slow"), "600000");
+            try {
+                writeToAll(producer);
+                await(sick, "/health/ready", 503, "its disk is much slower");
+                await(sick, "/health/safe-to-stop", 200, "safe to stop");
+                await(sick, "/metrics", 200, "odradek_broker_demoted 1");
+                sick.awaitLog("This broker is demoted");
+            } finally {
+                Files.delete(hang);
+            }
+        }
+    }
+
+    private static String classesOf(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation().getPath();
+    }
+
+    private static void writeToAll(KafkaProducer<String, String> producer) throws Exception {
+        var sent = IntStream.range(0, 3)
+                .mapToObj(p -> producer.send(new ProducerRecord<>("t", p, "k", "v")))
+                .toList();
+        for (var record : sent) {
+            record.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+
+    private void await(NodeProcess node, String path, int status, String text) {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.%d:%d%s".formatted(node.id(), port, path)))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            Await.until(text + " at " + path, PATIENCE, () -> {
+                var response = client.send(request, HttpResponse.BodyHandlers.ofString());
+                return response.statusCode() == status && response.body().contains(text);
+            });
+        }
+    }
+}
