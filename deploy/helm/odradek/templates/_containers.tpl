@@ -39,6 +39,7 @@ startupProbe:
   timeoutSeconds: 5
   failureThreshold: {{ div .Values.startupSeconds 2 }}
   terminationGracePeriodSeconds: 30
+# Also fails once an fsync has hung for 30 s while the other brokers' disks work.
 livenessProbe:
   httpGet: {path: /health/live, port: metrics}
   periodSeconds: 10
@@ -46,7 +47,7 @@ livenessProbe:
   failureThreshold: 6
   # A node that hangs is not waited for until it is safe to stop.
   terminationGracePeriodSeconds: 30
-# Updates and the disruption budget wait for this.
+# Updates and the disruption budget wait for this. It fails while the broker is demoted.
 readinessProbe:
   httpGet: {path: /health/caught-up, port: metrics}
   periodSeconds: 3

@@ -58,6 +58,38 @@ groups:
           summary: "{{ $value }} log directories of {{ $labels.instance }} failed."
           action: "Its server.log names them and the cause. Exchange the disk, and start the broker again."
 
+      - alert: KafkaBrokerDemoted
+        expr: odradek_broker_demoted > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is demoted: its disk is slow or full, or its links to other brokers fail."
+          action: "Its /health/ready gives the reason. Other replicas have taken over where they can; leadership returns after the repair."
+
+      - alert: KafkaSlowDisk
+        expr: odradek_disk_probe_seconds > 0.5
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "An fsync takes {{ $value }} s on {{ $labels.instance }}."
+          action: "Check the disks of log.dirs. If all brokers are affected, none is demoted: check the shared storage."
+
+      - alert: KafkaDamagedReplicas
+        expr: odradek_damaged_replicas > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged and have not been repaired."
+          action: "Its server.log names the partitions and offsets. Start the brokers that hold their other replicas."
+
+      # Not increase(): most damage is found at startup, before the first scrape.
+      - alert: KafkaLogCorruption
+        expr: odradek_log_corruptions_total > 0 unless odradek_log_corruptions_total == odradek_log_corruptions_total offset 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} found missing or corrupt records within the last hour."
+          action: "Its server.log names the files. Repair from other replicas is automatic; check the disk, and what else writes to it."
+
       # No forecast in a disk's first hour, in which replicas are copied to it.
       - alert: KafkaDiskNearlyFull
         expr: >-

@@ -125,3 +125,32 @@ tests:
       - eval_time: 13m
         expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaEventLoopBlocked", alertstate="firing"})'
         exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
+
+  - name: gray failures and damage
+    interval: 15s
+    input_series:
+      - {series: 'odradek_broker_demoted{instance="a"}', values: '0x80'}
+      - {series: 'odradek_broker_demoted{instance="b"}', values: '1x80'}
+      - {series: 'odradek_disk_probe_seconds{instance="a"}', values: '0x80'}
+      - {series: 'odradek_disk_probe_seconds{instance="b"}', values: '2x80'}
+      - {series: 'odradek_damaged_replicas{instance="a"}', values: '0x80'}
+      - {series: 'odradek_damaged_replicas{instance="b"}', values: '1x80'}
+      - {series: 'odradek_log_corruptions_total{instance="a"}', values: '0x80'}
+      - {series: 'odradek_log_corruptions_total{instance="b"}', values: '1x300'}
+    promql_expr_test:
+      - {eval_time: 45s, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaBrokerDemoted", alertstate="firing"})'}
+      - eval_time: 1m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaBrokerDemoted", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
+      - {eval_time: 45s, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaSlowDisk", alertstate="firing"})'}
+      - eval_time: 2m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaSlowDisk", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
+      - {eval_time: 45s, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaDamagedReplicas", alertstate="firing"})'}
+      - eval_time: 10m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaDamagedReplicas", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="critical", instance="b"}', value: 1}]
+      - {eval_time: 61m, expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaLogCorruption", alertstate="firing"})'}
+      - eval_time: 0s
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaLogCorruption", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
