@@ -5,10 +5,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * What many seeds of {@link OutageSimulation} came to.
+ * What many seeds of {@link OutageSimulation} or {@link LivenessSimulation} came to.
  *
  * @param waitsMs the longest wait of each, in order
  */
@@ -16,10 +17,15 @@ record Outages(List<Long> waitsMs, List<ClusterFailure> failures) {
     private record Outcome(long waitMs, List<ClusterFailure> failure) {}
 
     static Outages under(long from, long seeds, int threads) throws InterruptedException {
+        return under(from, seeds, threads, seed -> new OutageSimulation(seed, false).run());
+    }
+
+    /** @param simulation runs a seed, and returns its longest wait */
+    static Outages under(long from, long seeds, int threads, LongUnaryOperator simulation) throws InterruptedException {
         try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
             List<Outcome> outcomes = workers
                     .invokeAll(LongStream.range(from, from + seeds)
-                            .<Callable<Outcome>>mapToObj(seed -> () -> outcome(seed))
+                            .<Callable<Outcome>>mapToObj(seed -> () -> outcome(seed, simulation))
                             .toList())
                     .stream()
                     .map(Future::resultNow)
@@ -36,9 +42,9 @@ record Outages(List<Long> waitsMs, List<ClusterFailure> failures) {
         }
     }
 
-    private static Outcome outcome(long seed) {
+    private static Outcome outcome(long seed, LongUnaryOperator simulation) {
         try {
-            return new Outcome(new OutageSimulation(seed, false).run(), List.of());
+            return new Outcome(simulation.applyAsLong(seed), List.of());
         } catch (ClusterFailure failure) {
             return new Outcome(-1, List.of(failure));
         }

@@ -1,6 +1,7 @@
 package io.odradek.sim;
 
 import io.odradek.raft.sim.SimulationMain;
+import io.odradek.sim.node.Bugs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,11 @@ public final class SimulateMain implements Callable<Integer> {
             names = "--outages",
             description = "Clusters at their defaults that lose one node at a time: how long does a write wait?")
     private boolean outages;
+
+    @Option(
+            names = "--liveness",
+            description = "One of three nodes gets a fault that is never repaired: the others must serve within 15 s.")
+    private boolean liveness;
 
     @Option(names = "--seeds", description = "How many; default ${DEFAULT-VALUE}.")
     private long seeds = 300;
@@ -71,8 +77,8 @@ public final class SimulateMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (Stream.of(raft, cluster, outages).filter(chosen -> chosen).count() > 1) {
-            System.err.println("--raft, --cluster and --outages exclude each other.");
+        if (Stream.of(raft, cluster, outages, liveness).filter(chosen -> chosen).count() > 1) {
+            System.err.println("--raft, --cluster, --outages and --liveness exclude each other.");
             return CommandLine.ExitCode.USAGE;
         }
         if (raft) {
@@ -80,6 +86,9 @@ public final class SimulateMain implements Callable<Integer> {
         }
         if (outages) {
             return outages();
+        }
+        if (liveness) {
+            return liveness();
         }
         if (mutations) {
             return new MutationTable(from, seeds).print() ? 0 : 1;
@@ -104,6 +113,16 @@ public final class SimulateMain implements Callable<Integer> {
             return 0;
         }
         Outages found = Outages.under(from, seeds, threads);
+        System.out.println(found);
+        return found.failures().isEmpty() ? 0 : 1;
+    }
+
+    private int liveness() throws InterruptedException {
+        if (replay != -1) {
+            System.out.println(new LivenessSimulation(replay, Bugs.NONE).run() + " ms");
+            return 0;
+        }
+        Outages found = Outages.under(from, seeds, threads, seed -> new LivenessSimulation(seed, Bugs.NONE).run());
         System.out.println(found);
         return found.failures().isEmpty() ? 0 : 1;
     }

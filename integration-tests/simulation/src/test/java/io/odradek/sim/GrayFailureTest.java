@@ -1,0 +1,128 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.broker.health.GrayFailureStatus;
+import io.odradek.broker.health.ReplicaHealth;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.sim.client.Address;
+import io.odradek.sim.node.Bugs;
+import io.odradek.sim.node.SimHost;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class GrayFailureTest {
+    private static final Address AT = new Address("t", 0);
+
+    private final ScriptedCluster cluster = new ScriptedCluster(1, Map.of(), Bugs.NONE);
+
+    private SimHost leaderOfNewTopic(int replicas) {
+        cluster.createTopic("t", 1, replicas, Map.of());
+        cluster.produce(AT, 200);
+        return cluster.replicas(AT).getFirst();
+    }
+
+    private static GrayFailureStatus status(SimHost host) {
+        return Objects.requireNonNull(host.broker()).health().status();
+    }
+
+    private SimHost activeController() {
+        return cluster.hosts.stream()
+                .filter(host -> Objects.requireNonNull(host.controller()).active())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void demote(SimHost host, PermanentFault fault) {
+        fault.inflict(cluster, host);
+        cluster.await("it is demoted", 10_000, () -> status(host).isDemoted());
+        cluster.run(1_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SLOW_DISK", "FULL_DISK", "UNREACHABLE_BY_FOLLOWERS"})
+    void leadershipReturnsOnlyAfterTheFaultEvenIfTheControllerChanges(PermanentFault fault) {
+        SimHost sick = leaderOfNewTopic(3);
+        demote(sick, fault);
+        PartitionImage demoted = cluster.partition(AT);
+        assertFalse(demoted.isr().contains(sick.id()));
+        assertEquals(1, status(sick).againstReady().size());
+        assertEquals(List.of(), status(sick).againstLive());
+        assertEquals(
+                List.of(),
+                new ReplicaHealth(LatestMetadata.of(cluster.hosts).orElseThrow(), sick.id()).againstStop(_ -> 2));
+
+        SimHost active = activeController();
+        Objects.requireNonNull(active.controller()).raft().transferLeadership(() -> {});
+        cluster.run(60_000);
+        assertEquals(demoted, cluster.partition(AT));
+
+        sick.delayIo(0);
+        sick.disk().capacity(Long.MAX_VALUE);
+        cluster.world.streams().heal();
+        cluster.await("it leads again", 20_000, () -> cluster.partition(AT).leader() == sick.id());
+        cluster.verify(AT);
+    }
+
+    @Test
+    void anActiveControllerWithAHungDiskHandsOverAndIsNotLive() {
+        leaderOfNewTopic(3);
+        SimHost sick = activeController();
+        demote(sick, PermanentFault.HUNG_DISK);
+        cluster.run(30_000);
+        assertTrue(activeController().id() != sick.id());
+        assertEquals(1, status(sick).againstLive().size());
+    }
+
+    @Test
+    void equallySlowDisksChangeNothing() {
+        leaderOfNewTopic(3);
+        PartitionImage before = cluster.partition(AT);
+        cluster.hosts.forEach(host -> PermanentFault.SLOW_DISK.inflict(cluster, host));
+        cluster.run(20_000);
+        assertTrue(cluster.hosts.stream().noneMatch(host -> status(host).isDemoted()));
+        assertEquals(before, cluster.partition(AT));
+    }
+
+    @Test
+    void latencySpikesChangeNothing() {
+        SimHost host = leaderOfNewTopic(3);
+        PartitionImage before = cluster.partition(AT);
+        for (int spike = 0; spike < 5; spike++) {
+            PermanentFault.SLOW_DISK.inflict(cluster, host);
+            cluster.run(1_000);
+            host.delayIo(0);
+            cluster.run(7_000);
+        }
+        assertEquals(before, cluster.partition(AT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aSlowReplicaStaysInAnIsrThatNeedsIt(int replicas) {
+        demote(leaderOfNewTopic(replicas), PermanentFault.SLOW_DISK);
+        assertEquals(replicas, cluster.partition(AT).isr().size());
+        assertEquals(cluster.replicas(AT).getLast().id(), cluster.partition(AT).leader());
+    }
+
+    @Test
+    void aSlowReplicaRejoinsWhenAnotherDies() {
+        SimHost sick = leaderOfNewTopic(3);
+        demote(sick, PermanentFault.SLOW_DISK);
+        cluster.hosts.stream()
+                .filter(host -> host.id() != sick.id()
+                        && host.id() != activeController().id())
+                .findFirst()
+                .orElseThrow()
+                .kill();
+        cluster.run(30_000);
+        assertTrue(cluster.partition(AT).isr().contains(sick.id()), cluster.partition(AT)::toString);
+    }
+}
