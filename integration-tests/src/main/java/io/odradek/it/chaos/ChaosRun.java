@@ -128,8 +128,7 @@ final class ChaosRun {
     }
 
     private Outcome chaos(Ground ground, long startNanos) throws IOException, ExecutionException, InterruptedException {
-        Set<Kind> kinds =
-                Kind.possible(options.faults.isEmpty() ? List.of(Kind.values()) : options.faults, ground.means());
+        Set<Kind> kinds = Kind.possible(options.kinds(), ground.means());
         if (kinds.isEmpty()) {
             throw new CannotRunException(
                     "None of the faults " + options.faults + " can be done here; links and disks need root.");
@@ -146,7 +145,9 @@ final class ChaosRun {
             long begin = System.nanoTime();
             int rounds = (int) Math.ceil(options.minutes * ROUNDS_PER_MINUTE);
             boolean healed = nemesis.run(
-                    Plan.draw(options.seed, kinds, rounds),
+                    options.liveness
+                            ? Plan.lasting(options.seed, kinds, rounds, Liveness.HOLD_MS)
+                            : Plan.draw(options.seed, kinds, rounds),
                     Duration.ofMillis((long) (options.minutes * 60_000)),
                     WHOLE);
             TimeUnit.SECONDS.sleep(CALM_S);
@@ -167,6 +168,10 @@ final class ChaosRun {
             unfinished.addAll(workload.recorder().troubles());
             say("checking the history");
             History history = workload.recorder().history();
+            if (options.liveness) {
+                unfinished.addAll(
+                        Liveness.violations(nemesis.faults(), new Silences(history.writers(), Workload.TOPIC)));
+            }
             return new Outcome(
                     options.seed,
                     command(),
@@ -198,6 +203,9 @@ final class ChaosRun {
         options.faults.forEach(kind -> command.append(" --fault ").append(kind));
         if (options.docker) {
             command.append(" --docker --image ").append(options.image);
+        }
+        if (options.liveness) {
+            command.append(" --liveness");
         }
         if (options.keepUnsynced) {
             command.append(" --keep-unsynced");

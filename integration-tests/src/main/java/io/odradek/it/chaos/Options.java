@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** What can be said to the command. */
@@ -59,6 +60,12 @@ final class Options {
     boolean outages;
 
     @Option(
+            names = "--liveness",
+            description =
+                    "Faults hit one node and are not repaired until the others have had to serve: from 15 s on, for 10 s.")
+    boolean liveness;
+
+    @Option(
             names = "--times",
             paramLabel = "N",
             description = "How often --outages does each; default ${DEFAULT-VALUE}.")
@@ -70,6 +77,17 @@ final class Options {
             description = "Only these for --outages: ${COMPLETION-CANDIDATES}; repeatable.")
     List<Outages.Loss> losses = List.of(Outages.Loss.values());
 
+    /** The faults to draw from. */
+    List<Kind> kinds() {
+        return faults.isEmpty() ? allOfMode() : faults;
+    }
+
+    private List<Kind> allOfMode() {
+        return Stream.of(Kind.values())
+                .filter(kind -> !liveness || kind.impairsMinority())
+                .toList();
+    }
+
     /** Empty if all is well. */
     String wrong() {
         if (docker && outages) {
@@ -79,6 +97,12 @@ final class Options {
             return dist
                     + " is no distribution: it has no bin/kafka-server-start.sh. Build it with 'mvn"
                     + " -DskipTests package', or name another with --dist.";
+        }
+        if (liveness && outages) {
+            return "--liveness and --outages exclude each other.";
+        }
+        if (liveness && !faults.stream().allMatch(Kind::impairsMinority)) {
+            return "--liveness takes only faults that impair one node: " + allOfMode() + ".";
         }
         if (times < 1) {
             return "--times must be 1 or more, not " + times + ".";

@@ -49,6 +49,13 @@ record FaultChoice(Patients patients, Admin admin, List<TopicPartition> partitio
             case STICK_DISK -> patients.any(random).map(m -> ill(m, Ill.STUCK));
             case SLOW_DISK -> patients.any(random).map(m -> ill(m, Ill.SLOW));
             case EXCHANGE_DISK -> patients.spare(random).flatMap(m -> all(new Exchanged(patients, m)));
+            case DAMAGE_FILE ->
+                patients.spare(random)
+                        .flatMap(m -> all(new DamagedFile(
+                                patients, m, partitions.get(random.nextInt(partitions.size())), random)));
+            case BLOCK_FOLLOWERS -> patients.leader().map(m -> new NetworkFaults.KafkaPortBlocked(patients, m));
+            case KILL_ALL_LOSE_ONE ->
+                patients.any(random).flatMap(m -> all(new ProcessFaults.LostInPowerCut(patients, m)));
             case SET_BACK_DISK -> patients.spare(random).flatMap(m -> all(new SetBack(patients, m)));
         };
     }

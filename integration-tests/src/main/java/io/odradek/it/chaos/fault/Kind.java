@@ -28,7 +28,10 @@ public enum Kind {
     STICK_DISK("stuck disk", Means.DISK, 2, 500, 6_000),
     SLOW_DISK("slow disk", Means.DISK, 2, 2_000, 8_000),
     EXCHANGE_DISK("kill -9 and a blank disk", Means.EXCHANGE, 2, 200, 3_000),
-    SET_BACK_DISK("kill -9 and an older copy of the disk", Means.EXCHANGE, 2, 4_000, 8_000);
+    SET_BACK_DISK("kill -9 and an older copy of the disk", Means.EXCHANGE, 2, 4_000, 8_000),
+    DAMAGE_FILE("kill -9 and one damaged file of a replica", Means.EXCHANGE, 3, 200, 3_000),
+    BLOCK_FOLLOWERS("leader unreachable by its followers only", Means.LINKS, 1, 2_000, 8_000),
+    KILL_ALL_LOSE_ONE("kill -9 of all nodes, of which one stays down", Means.PROCESS, 1, 2_000, 8_000);
 
     private final String title;
     private final Means needs;
@@ -73,8 +76,24 @@ public enum Kind {
     /** Whether nothing else can be broken meanwhile. */
     boolean takesAll() {
         return switch (this) {
-            case KILL_ALL, TERMINATE_ALL, FREEZE_ALL, EXCHANGE_DISK, SET_BACK_DISK -> true;
+            case KILL_ALL, TERMINATE_ALL, FREEZE_ALL, EXCHANGE_DISK, SET_BACK_DISK, DAMAGE_FILE, KILL_ALL_LOSE_ONE ->
+                true;
             default -> false;
+        };
+    }
+
+    /** Whether it impairs one node for as long as it lasts, so that the others must serve meanwhile. */
+    public boolean impairsMinority() {
+        return switch (this) {
+            case KILL_ALL,
+                    TERMINATE_ALL,
+                    FREEZE_ALL,
+                    MOVE_LEADERS,
+                    REASSIGN,
+                    EXCHANGE_DISK,
+                    SET_BACK_DISK,
+                    DAMAGE_FILE -> false;
+            default -> true;
         };
     }
 }

@@ -53,4 +53,24 @@ final class NetworkFaults {
             patients.giveBack(patient);
         }
     }
+
+    /** Other nodes cannot reach the node's Kafka port; clients and the controller listener are unaffected. */
+    record KafkaPortBlocked(Patients patients, Machine machine) implements Fault {
+        @Override
+        public String target() {
+            return "node " + machine.id();
+        }
+
+        @Override
+        public void begin() {
+            patients.take(machine);
+            patients.ground().blockKafkaPort(machine.id(), true);
+        }
+
+        @Override
+        public void end() {
+            patients.ground().blockKafkaPort(machine.id(), false);
+            patients.giveBack(machine);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.odradek.it.chaos.fault;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -55,6 +56,21 @@ public record Plan(List<Round> rounds) {
             }
             boolean peaceful = random.nextInt(10) < PEACEFUL_OF_TEN;
             all.add(new Round(List.copyOf(faults), peaceful, random.nextInt(LONGEST_REST_MS)));
+        }
+        return new Plan(List.copyOf(all));
+    }
+
+    /** One fault at a time, each held for {@code holdMs} in a cluster that was whole before. Every kind comes up once per cycle. */
+    public static Plan lasting(long seed, Set<Kind> kinds, int rounds, long holdMs) {
+        var random = new Random(seed);
+        var order = new ArrayList<>(EnumSet.copyOf(kinds));
+        Collections.shuffle(order, random);
+        var all = new ArrayList<Round>();
+        for (int i = 0; i < rounds; i++) {
+            all.add(new Round(
+                    List.of(new Planned(order.get(i % order.size()), 0, holdMs, random.nextLong())),
+                    true,
+                    LONGEST_REST_MS));
         }
         return new Plan(List.copyOf(all));
     }

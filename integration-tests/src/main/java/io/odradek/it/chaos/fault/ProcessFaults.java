@@ -85,6 +85,28 @@ final class ProcessFaults {
         }
     }
 
+    /** All nodes are killed at once, and all but one start again immediately. */
+    record LostInPowerCut(Patients patients, Machine machine) implements Fault {
+        @Override
+        public String target() {
+            return "node " + machine.id();
+        }
+
+        @Override
+        public void begin() {
+            patients.take(machine);
+            patients.all().forEach(patients::down);
+            patients.all().parallelStream().forEach(Machine::kill);
+            patients.all().stream().filter(other -> other.id() != machine.id()).forEach(patients::start);
+        }
+
+        @Override
+        public void end() {
+            patients.start(machine);
+            patients.giveBack(machine);
+        }
+    }
+
     /** Nodes stand still. */
     record Frozen(Patients patients, List<Machine> machines) implements Fault {
         @Override

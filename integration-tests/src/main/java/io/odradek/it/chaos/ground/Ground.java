@@ -1,5 +1,6 @@
 package io.odradek.it.chaos.ground;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +58,16 @@ public interface Ground extends AutoCloseable {
 
     /** The node, which is down, has what {@link #copyDisk} copied last, and no more. */
     void setBackDisk(int node);
+
+    /** The log directory of a node that is down; its next start sees what the caller changes there. Needs {@link Means#EXCHANGE}. */
+    default Path editDisk(int node) {
+        throw new UnsupportedOperationException("the disks of these nodes cannot be edited");
+    }
+
+    /** Drops, or passes again, what other nodes send to the node's Kafka port. Needs {@link Means#LINKS}. */
+    default void blockKafkaPort(int node, boolean blocked) {
+        throw new UnsupportedOperationException("the ports of these nodes cannot be blocked");
+    }
 
     /** Keeps what nodes have on their disks for somebody to look at. */
     void preserve();

@@ -76,6 +76,15 @@ final class Namespaces implements AutoCloseable {
         Shell.run("while %s 2>/dev/null; do :; done".formatted(filter(node, "-D", from)));
     }
 
+    /** Drops, or passes again, what the other nodes send to one port. */
+    void blockPort(int node, int port, boolean blocked) {
+        for (int from = 1; from <= nodes; from++) {
+            if (from != node) {
+                Shell.run(filter(node, blocked ? "-I" : "-D", from) + " -p tcp --dport " + port);
+            }
+        }
+    }
+
     private String filter(int node, String how, int from) {
         return "%s iptables -w %s INPUT -s %s -j DROP".formatted(String.join(" ", launcher(node)), how, address(from));
     }

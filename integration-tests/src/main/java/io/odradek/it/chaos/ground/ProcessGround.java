@@ -248,6 +248,18 @@ public final class ProcessGround implements Ground {
     }
 
     @Override
+    public Path editDisk(int node) {
+        // Without a store, the next start takes the log directory as it is.
+        Shell.run("rm -rf " + synced(node));
+        return cluster.node(node).config().site().data();
+    }
+
+    @Override
+    public void blockKafkaPort(int node, boolean blocked) {
+        network().blockPort(node, cluster.node(node).config().kafkaPort(), blocked);
+    }
+
+    @Override
     public void preserve() {
         preserved = true;
         if (disks != null) {

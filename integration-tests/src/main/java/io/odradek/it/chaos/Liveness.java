@@ -1,0 +1,31 @@
+package io.odradek.it.chaos;
+
+import io.odradek.it.chaos.fault.FaultRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The verdict of {@code --liveness}: every partition accepts writes from 15 s after a fault began, while the fault lasts. */
+final class Liveness {
+    /** Below {@code replica.lag.time.max.ms}, so that no fault is resolved by that timeout. */
+    static final long HOLD_MS = 25_000;
+
+    private static final long RECOVERY_MS = 15_000;
+    private static final long GAP_MS_MAX = 3_000;
+
+    private Liveness() {}
+
+    static List<String> violations(List<FaultRecord> faults, Silences silences) {
+        var found = new ArrayList<String>();
+        for (FaultRecord fault : faults) {
+            long gapMs = silences.longestMs(
+                    fault.beganNanos() + TimeUnit.MILLISECONDS.toNanos(RECOVERY_MS),
+                    fault.beganNanos() + TimeUnit.MILLISECONDS.toNanos(HOLD_MS));
+            if (gapMs > GAP_MS_MAX) {
+                found.add("%s (%s): after the first %d s, a partition still accepted no write for %d ms"
+                        .formatted(fault.kind().title(), fault.target(), RECOVERY_MS / 1000, gapMs));
+            }
+        }
+        return found;
+    }
+}
