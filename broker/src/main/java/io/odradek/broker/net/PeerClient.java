@@ -55,9 +55,11 @@ public final class PeerClient implements PeerTransport {
             throw new IllegalArgumentException("no event loop: " + shard);
         }
         PeerConnection connection = new PeerConnection(clientId, memory, events, login);
+        // The control loop always runs on NIO.
+        boolean epoll = shards.epoll() && !shard.equals(shards.control());
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop.loop())
-                .channel(shards.epoll() ? EpollSocketChannel.class : NioSocketChannel.class)
+                .channel(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.reads())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS);
