@@ -83,6 +83,7 @@ record House(String root) {
                     "store.LogStore",
                     "store.PartitionDirectories",
                     "store.RecoveredLogs",
+                    "store.HistoryFile",
                     "store.ServedOffsets",
                     "store.SparingDisk",
                     "store.Strays"));
