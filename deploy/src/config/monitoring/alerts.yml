@@ -64,7 +64,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is demoted: its disk is slow or full, or its links to other brokers fail."
-          action: "Its /health/ready gives the reason. Other replicas have taken over where they can; leadership returns after the repair."
+          action: "Its /health/ready?verbose gives the reason. Other replicas have taken over where they can; leadership returns after the repair."
 
       - alert: KafkaSlowDisk
         expr: odradek_disk_probe_seconds > 0.5

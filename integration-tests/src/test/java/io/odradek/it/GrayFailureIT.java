@@ -44,7 +44,7 @@ final class GrayFailureIT {
             Path hang = Files.writeString(Path.of(sick.config().dataDir() + ".slow"), "600000");
             try {
                 writeToAll(producer);
-                await(sick, "/health/ready", 503, "its disk is much slower");
+                await(sick, "/health/ready?verbose", 503, "its disk is much slower");
                 await(sick, "/health/safe-to-stop", 200, "safe to stop");
                 await(sick, "/metrics", 200, "odradek_broker_demoted 1");
                 sick.awaitLog("This broker is demoted");

@@ -92,7 +92,7 @@ final class MetricsReference {
             odradek_quarantined_offsets_total | offsets | Rises: records that may have been acknowledged are now only in `.quarantine`.
             odradek_fsync_seconds | seconds | With `log.flush.policy=sync`, every acknowledgement waits for one.
             odradek_disk_probe_seconds | seconds | Far above the other brokers': the disk is failing or overloaded. Keeps rising: it hangs.
-            odradek_broker_demoted | 0 or 1 | 1: other replicas have taken over. `/health/ready` and the log give the reason.
+            odradek_broker_demoted | 0 or 1 | 1: other replicas have taken over. `/health/ready?verbose` and the log give the reason.
             odradek_log_directory_usable_bytes | bytes | Near 0: producers will be refused.
             kafka_controller_active_brokers | brokers | Fewer than were started: some are down, or no controller hears them.
             kafka_controller_fenced_brokers | brokers | Above 0: these lead nothing and are in no ISR. Start them, or have the cluster forget them.
