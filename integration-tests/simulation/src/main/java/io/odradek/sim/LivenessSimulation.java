@@ -45,7 +45,7 @@ final class LivenessSimulation {
     LivenessSimulation(long seed, Bugs bugs) {
         int faults = PermanentFault.values().length;
         this.seed = seed;
-        this.fault = PermanentFault.values()[Math.floorMod(seed, faults)];
+        this.fault = List.of(PermanentFault.values()).get(Math.floorMod(seed, faults));
         this.onActiveController = seed / faults % 2 == 0;
         String minInSync = new SplittableRandom(seed).nextInt(4) == 0 ? "1" : "2";
         this.cluster = new ScriptedCluster(seed, Map.of("min.insync.replicas", minInSync), bugs);
