@@ -185,7 +185,11 @@ final class RandomCommandsTest {
             UUID incarnation = new UUID(id, random.nextInt(3));
             boolean sameLife = known != null && known.incarnationId().equals(incarnation);
             if (!sameLife && (known == null || !harness.state.sessions().attached(id))) {
-                disks.treat(id);
+                // A deferred registration leaves the previous incarnation in service, and the model writes to its
+                // disks.
+                if (!registrationIsDeferred(id)) {
+                    disks.treat(id);
+                }
                 boolean unclean = random.nextInt(5) == 0;
                 if (present(id, incarnation, -1, unclean) && unclean) {
                     disks.loseTails(id);
@@ -193,6 +197,18 @@ final class RandomCommandsTest {
             } else {
                 present(id, incarnation, random.nextInt(3) == 0 ? random.nextInt(50) : -1, false);
             }
+        }
+
+        private boolean registrationIsDeferred(int id) {
+            var view = new View(
+                    harness.image(),
+                    harness.state.index(),
+                    harness.state.sessions(),
+                    harness.settings,
+                    random,
+                    harness.nowMs,
+                    harness.offset + 1);
+            return !CorrelatedFailures.doubtfulSuccessors(view, Set.of(id)).isEmpty();
         }
 
         private boolean present(int id, UUID incarnation, long previousEpoch, boolean unclean) {
