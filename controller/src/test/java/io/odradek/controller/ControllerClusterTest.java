@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -423,5 +424,47 @@ final class ControllerClusterTest {
         cluster.stop(old);
         assertTrue(cluster.leader() != old);
         System.out.println("handed on after " + (System.nanoTime() - start) / 1_000_000 + " ms");
+    }
+
+    @Test
+    void twoBlankControllersLeaveTheLogOfTheIntactOneAlone() throws Exception {
+        create(join(11), "kept", 1, 1);
+        TestCluster.await("controller 3 has the topic", () -> hasKept(3));
+        cluster.stop(3);
+        wipeTwo("lost");
+        cluster.start(1);
+        cluster.start(2);
+        create(join(12), "other", 1, 1);
+        // A later term, in which a leader may overwrite any entry that is not known to be committed.
+        for (int i = 0; i < 2; i++) {
+            int leader = cluster.leader();
+            cluster.kill(leader);
+            cluster.start(leader);
+        }
+        cluster.leader();
+        cluster.start(3);
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        TestCluster.await("several heartbeats of the foreign leader", () -> {
+            assertEquals(-1, cluster.node(3).status().join().leaderId());
+            return System.nanoTime() > until;
+        });
+
+        wipeTwo("foreign");
+        cluster.start(1);
+        TestCluster.await(
+                "a vote request of controller 3", () -> System.nanoTime() > until + TimeUnit.SECONDS.toNanos(2));
+        cluster.start(2);
+        TestCluster.await("all have the original metadata", () -> hasKept(1) && hasKept(2) && hasKept(3));
+    }
+
+    private boolean hasKept(int id) {
+        return cluster.node(id).image().join().topic("kept").isPresent();
+    }
+
+    private void wipeTwo(String aside) throws IOException {
+        for (int id = 1; id <= 2; id++) {
+            cluster.kill(id);
+            Files.move(directory.resolve("metadata-" + id), directory.resolve(aside + id));
+        }
     }
 }

@@ -38,6 +38,16 @@ public interface StateMachine {
      */
     default void votersChanged(List<RaftStatus.Voter> voters) {}
 
+    /**
+     * Shows what the disk holds before the node receives any message: the snapshot, if there is one, then the commands after it, which
+     * may not be committed. Unlike all other calls, it comes on the thread that opens the node.
+     *
+     * @return whether to show the next command, too
+     */
+    default boolean inspect(long index, byte[] content, boolean snapshot) {
+        return false;
+    }
+
     /** The whole state, as of the last applied index. */
     byte[] snapshot();
 

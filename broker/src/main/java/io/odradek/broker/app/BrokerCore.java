@@ -305,6 +305,7 @@ public final class BrokerCore {
         replicas.countedOn(opened::isCountedOn);
         opened.reportHealth(health);
         var _ = opened.registered().thenRun(health::start);
+        var _ = opened.expelled().thenAccept(ground.fatal());
         follower.start();
         opened.start();
     }

@@ -62,6 +62,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<Void> unfenced = new CompletableFuture<>();
     private final CompletableFuture<Void> shutDown = new CompletableFuture<>();
+    private final CompletableFuture<RuntimeException> expelled = new CompletableFuture<>();
     private final ControllerSearch search;
     private ControlTransport.@Nullable Stream<SessionRequest> stream;
     private volatile long brokerEpoch = NO_EPOCH;
@@ -180,6 +181,11 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         return unfenced;
     }
 
+    /** Completes if a broker that has served finds the controllers replaced by those of another cluster or metadata history. */
+    public CompletableFuture<RuntimeException> expelled() {
+        return expelled;
+    }
+
     /** Tells the controller which log directories have failed. From any thread. */
     public void offlineLogDirs(List<UUID> ids) {
         shard.execute(() -> {
@@ -250,6 +256,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                 .setSuspectTimeoutMs(settings.suspectTimeoutMs())
                 .setUncleanShutdown(!settings.lackingRecords().isEmpty() && brokerEpoch == NO_EPOCH)
                 .addAllUncleanLogDirs(Uuids.toProto(settings.lackingRecords()))
+                .addAllHistoryIds(memory.histories())
                 .setPreviousBrokerEpoch(brokerEpoch);
         for (BrokerImage.Endpoint endpoint : settings.endpoints()) {
             register.addEndpoints(Endpoint.newBuilder()
@@ -323,6 +330,9 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         }
         attached = true;
         reports.resendAll();
+        if (!answer.getHistoryId().isEmpty()) {
+            memory.joined(answer.getHistoryId());
+        }
         firstRefusedNanos = NO_EPOCH;
         brokerEpoch = answer.getBrokerEpoch();
         unfenceAtOffset = answer.getUnfenceAtOffset();
@@ -418,6 +428,13 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                 registerByNanos = Math.min(
                         registerByNanos,
                         firstRefusalNanos() + TimeUnit.MILLISECONDS.toNanos(settings.sessionTimeoutMs() + 1000));
+            }
+            case INCONSISTENT_CLUSTER_ID -> {
+                if (unfenced.isDone()) {
+                    expelled.complete(new RegistrationRefusedException(refused.getMessage()));
+                }
+                fail(refused.getMessage());
+                return;
             }
             default -> {
                 fail(refused.getMessage());

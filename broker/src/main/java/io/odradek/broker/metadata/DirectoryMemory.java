@@ -1,5 +1,6 @@
 package io.odradek.broker.metadata;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -16,4 +17,10 @@ public interface DirectoryMemory {
      * @param done told on the control shard whether all of them do
      */
     void remember(long metadataOffset, Consumer<Boolean> done);
+
+    /** The metadata histories that their partitions belong to. */
+    List<String> histories();
+
+    /** A controller of this history has accepted them; the next {@link #remember} records it. */
+    void joined(String history);
 }

@@ -3,6 +3,7 @@ package io.odradek.broker.metadata;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.MetadataHistory;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.Change;
 import io.odradek.wire.control.MetadataRequest;
@@ -146,9 +147,19 @@ public final class MetadataFollower implements ControlTransport.Incoming<Metadat
             ClusterImage before = view.current();
             if (part.getOffset() > before.offset()) {
                 ClusterImage after = builder.build(part.getOffset(), part.getTerm());
+                requireSameHistory(before, after);
                 LOG.info("Loaded metadata as of offset {}.", part.getOffset());
                 view.publish(ImageDelta.between(before, after));
             }
+        }
+    }
+
+    /** Topics that a snapshot lacks are deleted, and it can arrive before the session is refused. */
+    private static void requireSameHistory(ClusterImage before, ClusterImage after) {
+        String known = MetadataHistory.of(before);
+        if (!known.isEmpty() && !known.equals(MetadataHistory.of(after))) {
+            throw new IllegalStateException("The controllers no longer have metadata history %s. %s"
+                    .formatted(known, MetadataHistory.RECOVERY));
         }
     }
 

@@ -63,6 +63,14 @@ final class BrokerSessionTest {
         private boolean outdated;
 
         @Override
+        public List<String> histories() {
+            return List.of();
+        }
+
+        @Override
+        public void joined(String history) {}
+
+        @Override
         public boolean isOutdated() {
             return outdated;
         }

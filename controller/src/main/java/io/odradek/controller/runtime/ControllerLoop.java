@@ -52,6 +52,7 @@ public final class ControllerLoop implements StateMachine {
     private final RandomGenerator random;
     private final Feed feed;
     private final Pending pending = new Pending();
+    private final HistoryGuard history = new HistoryGuard();
     private final OnceOnly once;
     private final KnownToAll known;
     private final List<LeadershipListener> listeners = new ArrayList<>();
@@ -104,6 +105,10 @@ public final class ControllerLoop implements StateMachine {
 
     public ClusterImage committed() {
         return committed;
+    }
+
+    public HistoryGuard history() {
+        return history;
     }
 
     public boolean active() {
@@ -364,6 +369,7 @@ public final class ControllerLoop implements StateMachine {
             Invariants.check(builder.delta(next));
             committed = next;
         }
+        history.applied(committed);
         once.committed(batch.getAnsweredList());
         if (batch.getAnsweredCount() > 0) {
             known.awaits(index);
@@ -443,6 +449,11 @@ public final class ControllerLoop implements StateMachine {
     }
 
     @Override
+    public boolean inspect(long index, byte[] content, boolean snapshot) {
+        return history.inspect(index, parse(index, content).getRecordsList(), snapshot);
+    }
+
+    @Override
     public byte[] snapshot() {
         return MetadataBatch.newBuilder()
                 .addAllRecords(ImageRecords.snapshot(committed))
@@ -457,6 +468,7 @@ public final class ControllerLoop implements StateMachine {
         ImageBuilder builder = new ImageBuilder(ClusterImage.EMPTY);
         builder.replay(whole.getRecordsList());
         committed = builder.build(index, entryTerm);
+        history.applied(committed);
         once.restore(whole.getAnsweredList());
         feed.restored(committed);
     }

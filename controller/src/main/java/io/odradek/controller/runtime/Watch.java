@@ -54,6 +54,11 @@ public final class Watch implements ControllerLoop.LeadershipListener {
         }
     }
 
+    /** Decides which peers the transport listens to. From any thread. */
+    public HistoryGuard history() {
+        return loop.history();
+    }
+
     public void peerBack(int nodeId) {
         peersGone.remove(nodeId);
     }

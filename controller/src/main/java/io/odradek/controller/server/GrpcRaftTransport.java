@@ -135,6 +135,11 @@ public final class GrpcRaftTransport implements RaftTransport {
         return Set.copyOf(bootstrap.keySet());
     }
 
+    /** Whether the message may belong to the metadata history of this node. From any thread. */
+    boolean admits(RaftEnvelope envelope) {
+        return watch.history().admits(envelope);
+    }
+
     /** Whether a stream that says this comes from here. */
     boolean isOwn(PeerInfo info) {
         return self.info().stream().anyMatch(own -> own.directoryId().equals(info.directoryId()));
@@ -154,7 +159,9 @@ public final class GrpcRaftTransport implements RaftTransport {
         if (link == null && to < 0) {
             relink(to);
         } else if (link != null) {
-            link.send(RaftMessages.toProto(self.nodeId(), to, self.clusterId(), message));
+            link.send(RaftMessages.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
+                    .setHistoryId(watch.history().id())
+                    .build());
         }
     }
 
@@ -289,11 +296,14 @@ public final class GrpcRaftTransport implements RaftTransport {
     final class Incoming {
         private int peer = -1;
 
-        void received(int from, Optional<PeerInfo> info, RaftMessage message) {
+        void heardFrom(int from, Optional<PeerInfo> info) {
             if (peer == -1) {
                 peer = from;
                 shard.execute(() -> begins(from, this, info));
             }
+        }
+
+        void received(int from, RaftMessage message) {
             @Nullable Receiver ear = receiver;
             if (ear != null) {
                 ear.received(from, message);

@@ -62,7 +62,10 @@ final class RaftDelivery extends RaftServiceGrpc.RaftServiceImplBase {
                             .asRuntimeException());
                     return;
                 }
-                incoming.received(envelope.getFrom(), info, RaftMessages.fromProto(envelope));
+                incoming.heardFrom(envelope.getFrom(), info);
+                if (transport.admits(envelope)) {
+                    incoming.received(envelope.getFrom(), RaftMessages.fromProto(envelope));
+                }
             }
 
             @Override

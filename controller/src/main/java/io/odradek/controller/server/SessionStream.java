@@ -3,6 +3,7 @@ package io.odradek.controller.server;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.runtime.Answer;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.Watch;
@@ -87,7 +88,10 @@ final class SessionStream implements StreamObserver<SessionRequest> {
             case REGISTER -> {
                 Registration registration = Mapping.registration(request.getRegister(), id);
                 brokerId = registration.brokerId();
-                loop.submit(ControllerState.register(registration), this::registered);
+                loop.submit(
+                        ControllerState.register(
+                                registration, request.getRegister().getHistoryIdsList()),
+                        this::registered);
                 watch.fenceExpired();
             }
             case HEARTBEAT -> {
@@ -121,6 +125,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
                             .setControllerId(loop.leaderId())
                             .setControllerTerm(loop.leaderTerm())
                             .addAllControllers(controllers.all())
+                            .setHistoryId(MetadataHistory.of(loop.committed()))
                             .addAllWarnings(reply.warnings()))
                     .build());
         }

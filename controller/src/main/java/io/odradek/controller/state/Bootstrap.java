@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.record.Records;
 import io.odradek.wire.control.metadata.MetadataBatch;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * The first batch of a cluster, written by its first leader. What was imported goes before it, in as many batches as it
@@ -64,6 +66,8 @@ final class Bootstrap {
     private static Decision<Boolean> begin(View view) {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(Records.cluster(view.settings().clusterId()));
+        records.add(MetadataHistory.record(
+                new UUID(view.random().nextLong(), view.random().nextLong())));
         new TreeMap<>(view.settings().features())
                 .forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
         // Eligible leader replicas are only true if every broker and controller goes by the same

@@ -90,7 +90,12 @@ public final class ControllerState {
     }
 
     public static Command<Registration.Reply> register(Registration registration) {
-        return (state, now, next) -> registration.decide(state.view(now, next));
+        return register(registration, List.of());
+    }
+
+    /** @param histories the metadata histories that the broker's partitions belong to */
+    public static Command<Registration.Reply> register(Registration registration, List<String> histories) {
+        return (state, now, next) -> registration.decide(state.view(now, next), histories);
     }
 
     public static Command<Heartbeat.Reply> heartbeat(Heartbeat heartbeat) {

@@ -2,6 +2,7 @@ package io.odradek.controller.state;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.MetadataHistory;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -74,7 +75,34 @@ public record Registration(
      */
     public record Reply(ApiError error, long brokerEpoch, long unfenceAtOffset, List<String> warnings) {}
 
-    Decision<Reply> decide(View view) {
+    /**
+     * Refuses a broker whose partitions belong to another metadata history: it would take them all for strays. A directory that this
+     * metadata knows belongs here, whatever its history file says; so a damaged or missing file stops no broker.
+     *
+     * @param histories those of its partitions
+     */
+    Decision<Reply> decide(View view, List<String> histories) {
+        String own = MetadataHistory.of(view.image());
+        @Nullable BrokerImage known = view.image().brokers().get(brokerId);
+        boolean knownDirectory = known != null
+                && logDirs.stream()
+                        .anyMatch(id ->
+                                known.logDirs().contains(id) || known.served().containsKey(id));
+        if (histories.isEmpty()
+                || histories.contains(own)
+                || knownDirectory
+                || !clusterId.equals(view.image().clusterId())) {
+            return decide(view);
+        }
+        ApiError error = new ApiError(
+                ErrorCode.INCONSISTENT_CLUSTER_ID,
+                ("Broker %d has partitions of metadata history %s, but the controllers have history %s: a majority of them started without"
+                                + " their metadata log. The partitions are left untouched. %s")
+                        .formatted(brokerId, String.join(", ", histories), own, MetadataHistory.RECOVERY));
+        return Decision.reply(new Reply(error, -1, -1, List.of()));
+    }
+
+    private Decision<Reply> decide(View view) {
         try {
             validate(view);
         } catch (Refusal refusal) {

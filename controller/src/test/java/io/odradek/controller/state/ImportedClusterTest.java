@@ -58,7 +58,7 @@ final class ImportedClusterTest {
     }
 
     private void leadOn(ClusterImage image) {
-        cluster.state = new ControllerState(image, settings, cluster.random, 0);
+        cluster.state = new ControllerState(image, settings, new SplittableRandom(1), 0);
     }
 
     @BeforeEach

@@ -155,7 +155,7 @@ final class TokensTest {
         assertEquals(4, record.getResourceType());
         assertFalse(record.getResourceName().matches("\\d*"));
         assertTrue(harness.image().configs().keySet().stream()
-                .allMatch(resource -> resource.name().isEmpty()));
+                .noneMatch(resource -> resource.name().equals(record.getResourceName())));
         ByteString value = ByteString.copyFrom(Base64.getDecoder().decode(record.getValue()));
         assertFalse(contains(value, TokenSecret.of(SECRET).orElseThrow().hmac(reply.id())));
     }

@@ -2,6 +2,7 @@ package io.odradek.raft.runtime;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
+import io.odradek.raft.Entry;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftMessage;
@@ -140,6 +141,7 @@ public final class RaftNode implements Raft {
         RaftStore store = RaftStore.open(
                 ground.disk(), config.directory(), config.limits().segmentBytes(), recovery);
         VoterHistory voters = recovery.voters(store);
+        inspect(store, log.lastIndex(), machine);
         LOG.info(
                 "Raft node {} recovered term {}, snapshot {} and log {} to {} from {}",
                 config.nodeId(),
@@ -149,6 +151,16 @@ public final class RaftNode implements Raft {
                 log.lastIndex(),
                 config.directory());
         return new RaftNode(named, machine, ground, trace, store, log, voters);
+    }
+
+    private static void inspect(RaftStore store, long lastIndex, StateMachine machine) throws IOException {
+        long index = store.snapshotIndex();
+        boolean more = index == 0 || machine.inspect(index, store.readSnapshot(), true);
+        while (more && index < lastIndex) {
+            index++;
+            Entry entry = store.read(index, index, 1).getFirst();
+            more = entry.kind() != Entry.Kind.COMMAND || machine.inspect(index, entry.payload(), false);
+        }
     }
 
     /** The directory of a configured voter names itself, unless it is told its id. */

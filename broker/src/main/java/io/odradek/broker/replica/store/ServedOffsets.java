@@ -22,13 +22,27 @@ public final class ServedOffsets implements DirectoryMemory {
     private final Executor io;
     private final Durability durability;
     private boolean outdated;
+    private final List<String> foundHistories;
+    private volatile String history = "";
 
+    /** Blocks. */
     public ServedOffsets(Disk disk, LogDirectories directories, Shard control, Executor io, Durability durability) {
         this.durability = durability;
         this.disk = disk;
         this.directories = directories;
         this.control = control;
         this.io = io;
+        this.foundHistories = HistoryFile.ofPartitionsIn(disk, directories.all());
+    }
+
+    @Override
+    public List<String> histories() {
+        return history.isEmpty() ? foundHistories : List.of(history);
+    }
+
+    @Override
+    public void joined(String accepted) {
+        history = accepted;
     }
 
     /** Some directory has taken records. */
@@ -61,6 +75,9 @@ public final class ServedOffsets implements DirectoryMemory {
             try {
                 // Only now: the registration has reported what the previous policy may have lost.
                 directory.markFlushPolicy(durability);
+                if (!history.isEmpty()) {
+                    HistoryFile.update(disk, directory.path(), history);
+                }
                 ServedOffset.write(disk, directory.path(), metadataOffset);
             } catch (IOException e) {
                 all = false;

@@ -1,0 +1,44 @@
+package io.odradek.controller.image;
+
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The random id that the first leader gives a metadata log. Blank controllers that are formatted with the id of an existing
+ * cluster draw another one, which tells their empty metadata from the real one.
+ *
+ * <p>It is stored as a config of a broker that does not exist, because releases 1 and 2 preserve those in their snapshots.
+ */
+public final class MetadataHistory {
+    /** The id of every log that release 1 or 2 began. */
+    public static final String LEGACY = "legacy";
+
+    /** What an operator does when two histories meet. */
+    public static final String RECOVERY =
+            "To recover, stop all nodes and delete __cluster_metadata-0 on the controllers that started blank."
+                    + " Start a controller that has the original metadata log, then the others one at a time. See 'Blank controllers' in docs/operations.md.";
+
+    private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, "metadata-history");
+    private static final String KEY = "id";
+
+    private MetadataHistory() {}
+
+    /** Empty before the cluster's first batch. */
+    public static String of(ClusterImage image) {
+        return image.clusterId().isEmpty() ? "" : image.configsOf(RESOURCE).getOrDefault(KEY, LEGACY);
+    }
+
+    /** Empty unless {@code records} are the cluster's first batch, or a snapshot that includes it. */
+    public static String of(List<MetadataRecord> records) {
+        List<MetadataRecord> relevant = records.stream()
+                .filter(record -> record.hasCluster()
+                        || record.getConfig().getResourceName().equals(RESOURCE.name()))
+                .toList();
+        return of(ClusterImage.EMPTY.apply(0, 0, relevant));
+    }
+
+    public static MetadataRecord record(UUID id) {
+        return ImageRecords.config(RESOURCE, KEY, id.toString());
+    }
+}

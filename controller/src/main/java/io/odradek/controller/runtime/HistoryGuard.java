@@ -1,0 +1,74 @@
+package io.odradek.controller.runtime;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.MetadataHistory;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.raft.RaftEnvelope;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps controllers of different {@link MetadataHistory metadata histories} apart. Raft compares logs by index and term alone, so
+ * the leader of a quorum that began blank would truncate or extend an intact log. Thread-safe: one writer, and volatile state.
+ */
+public final class HistoryGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
+
+    /** @param index every leader of this history has the same log as this node up to here */
+    private record Committed(String id, long index) {}
+
+    private volatile Committed committed = new Committed("", 0);
+    private volatile String reported = "";
+    private Committed onDisk = committed;
+
+    /** Empty while this node does not know that the cluster's first batch is committed. */
+    public String id() {
+        return committed.id();
+    }
+
+    void applied(ClusterImage image) {
+        if (id().isEmpty()) {
+            committed = new Committed(MetadataHistory.of(image), image.offset());
+        }
+    }
+
+    /** Takes the next batch on the disk at startup; returns whether the history is still unknown. */
+    boolean inspect(long index, List<MetadataRecord> records, boolean snapshot) {
+        if (onDisk.id().isEmpty()) {
+            onDisk = new Committed(MetadataHistory.of(records), index);
+        }
+        // A broker is unfenced only after its registration, and so all before it, was committed.
+        if (snapshot || records.stream().anyMatch(HistoryGuard::unfences)) {
+            committed = onDisk;
+        }
+        return id().isEmpty();
+    }
+
+    private static boolean unfences(MetadataRecord record) {
+        return record.getBrokerChange().hasFenced() && !record.getBrokerChange().getFenced();
+    }
+
+    /** Whether Raft may see this message. */
+    public boolean admits(RaftEnvelope envelope) {
+        Committed own = committed;
+        String other = envelope.getHistoryId();
+        if (own.id().isEmpty() || !envelope.hasHistoryId() || own.id().equals(other)) {
+            return true;
+        }
+        if (other.isEmpty()) {
+            // A leader that was just elected by blank controllers has no history yet.
+            return !envelope.hasAppendRequest() || envelope.getAppendRequest().getPreviousIndex() >= own.index();
+        }
+        if (!other.equals(reported)) {
+            reported = other;
+            LOG.error(
+                    "Ignoring controller {}: it has metadata history {}, and this one has {}. A majority of the controllers started without their metadata log. {}",
+                    envelope.getFrom(),
+                    other,
+                    own.id(),
+                    MetadataHistory.RECOVERY);
+        }
+        return false;
+    }
+}
