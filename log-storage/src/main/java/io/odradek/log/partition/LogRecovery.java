@@ -125,6 +125,10 @@ final class LogRecovery {
         } else {
             epochsVerified =
                     SegmentChecksums.read(disk, directory, bases.last()).matchesEpochs();
+            if (newOwner != null && info.expected()) {
+                parts.integrity.corrupt(
+                        "partition.metadata is missing, so the records may be those of a deleted topic of that name");
+            }
             if (parts.startMarker.offset() >= 0) {
                 parts.integrity.hole(logStart(), bases.first(), "the first segment is gone");
             }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Checkpoints {
     private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
-    private static final long CREATION_DELAY_NANOS = 100_000_000;
+    private static final long DELAY_MIN_NANOS = 100_000_000;
     private static final long DELAY_PER_REPLICA_NANOS = 500_000;
 
     /** A name that the files of its directory have to forget first. */
@@ -37,7 +37,7 @@ public final class Checkpoints {
     private boolean writing;
     private boolean dirty;
     private boolean ended;
-    private boolean creationPending;
+    private boolean writeScheduled;
     private @Nullable Runnable last;
 
     Checkpoints(Disk disk, LogDirectories directories, Homes homes, Shard control, Executor io) {
@@ -71,16 +71,26 @@ public final class Checkpoints {
     /** Checkpoints a new replica soon: only that tells a lost partition directory from one that a crash kept from being created. */
     void created(LogDirectory directory, Partition at) {
         directory.created(at);
-        if (!creationPending) {
-            creationPending = true;
+        writeSoon(directory);
+    }
+
+    /** Likewise, or a new partition of the same name would look lost. */
+    void deleted(LogDirectory directory, Partition at) {
+        directory.forget(at);
+        writeSoon(directory);
+    }
+
+    private void writeSoon(LogDirectory directory) {
+        if (!writeScheduled) {
+            writeScheduled = true;
             // A checkpoint costs in proportion to the replicas, so the delay does too.
             Shard.Timer _ = control.schedule(
                     () -> {
-                        creationPending = false;
+                        writeScheduled = false;
                         dirty = true;
                         write();
                     },
-                    Math.max(CREATION_DELAY_NANOS, directory.replicaCount() * DELAY_PER_REPLICA_NANOS));
+                    Math.max(DELAY_MIN_NANOS, directory.replicaCount() * DELAY_PER_REPLICA_NANOS));
         }
     }
 

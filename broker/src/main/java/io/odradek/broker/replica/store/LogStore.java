@@ -294,7 +294,7 @@ public final class LogStore {
             @Nullable LogDirectory directory = homes.remove(at);
             reports.forget(key);
             if (directory != null) {
-                directory.forget(at);
+                checkpoints.deleted(directory, at);
             }
             if (directory == null || !directory.isOnline()) {
                 turns.finished(at);
