@@ -4,6 +4,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.TokenRecords;
 import io.odradek.controller.image.config.BrokerKeys;
 import io.odradek.controller.image.config.ClientMetricsKeys;
@@ -45,7 +46,10 @@ public final class StoppedController implements OfflineController {
 
             @Override
             public List<MetadataRecord> snapshot() {
-                return ImageRecords.snapshot(builder.build(0, 0));
+                // The new cluster has a metadata log of its own.
+                return ImageRecords.snapshot(builder.build(0, 0)).stream()
+                        .filter(record -> !MetadataHistory.isIn(record))
+                        .toList();
             }
         };
     }

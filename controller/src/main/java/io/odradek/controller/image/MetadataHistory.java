@@ -1,5 +1,6 @@
 package io.odradek.controller.image;
 
+import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
 import java.util.UUID;
@@ -32,13 +33,18 @@ public final class MetadataHistory {
     /** Empty unless {@code records} are the cluster's first batch, or a snapshot that includes it. */
     public static String of(List<MetadataRecord> records) {
         List<MetadataRecord> relevant = records.stream()
-                .filter(record -> record.hasCluster()
-                        || record.getConfig().getResourceName().equals(RESOURCE.name()))
+                .filter(record -> record.hasCluster() || isIn(record))
                 .toList();
         return of(ClusterImage.EMPTY.apply(0, 0, relevant));
     }
 
     public static MetadataRecord record(UUID id) {
         return ImageRecords.config(RESOURCE, KEY, id.toString());
+    }
+
+    public static boolean isIn(MetadataRecord record) {
+        ConfigRecord config = record.getConfig();
+        return config.getResourceName().equals(RESOURCE.name())
+                && config.getKey().equals(KEY);
     }
 }
