@@ -47,7 +47,7 @@ final class NearbyReadsIT {
                 "auto.offset.reset", "none",
                 "fetch.max.wait.ms", "20000"));
         return new KafkaConsumer<>(settings, new IntegerDeserializer(), new ByteArrayDeserializer()) {
-            /** A graceful close would wait for the parked fetch. */
+            // A graceful close would wait for the parked fetch.
             @Override
             public void close() {
                 close(CloseOptions.timeout(Duration.ZERO));

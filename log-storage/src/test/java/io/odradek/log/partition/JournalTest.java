@@ -182,7 +182,9 @@ final class JournalTest {
     void itTakesLittleOfASmallDiskAndNothingOfAFullOne() throws IOException {
         sim.capacity(1 << 20);
         startWritten(1, LARGE);
-        assertFalse(disk.exists(root.resolve(Journal.NAME)));
+        try (DiskFile file = disk.open(root.resolve(Journal.NAME), Disk.Mode.READ)) {
+            assertEquals(0, file.size());
+        }
         assertEquals(0, appendToAll(10));
 
         sim.capacity(8 << 20);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,9 @@ final class LogIntegrityTest {
 
     @BeforeEach
     void writeAndClose() throws IOException {
-        LogConformance.fill(open(OpenInfo.UNKNOWN), END / 2, 3).close(true);
+        LogConformance.fill(
+                        PartitionLog.create(disk, DIRECTORY, new UUID(1, 2), CONFIG, OpenInfo.UNKNOWN, 0), END / 2, 3)
+                .close(true);
     }
 
     private PartitionLog open(OpenInfo info) throws LogException {
