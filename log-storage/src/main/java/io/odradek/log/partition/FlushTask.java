@@ -46,7 +46,7 @@ public final class FlushTask {
      * @param epochs null when they are saved already
      * @param epochVersion of the history that {@code epochs} are from
      * @param producers a snapshot of them, where one is due
-     * @param indexed base offsets of the segments whose indexes are fsynced, and need their checksums updated
+     * @param indexed base offsets of the segments whose {@link SegmentChecksums} need an update
      */
     record Beside(
             List<Path> directories,

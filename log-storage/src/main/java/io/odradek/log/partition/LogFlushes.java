@@ -92,7 +92,8 @@ final class LogFlushes {
         boolean snapshot = reach.checkpoint() && !parts.snapshots.has(reach.endOffset());
         boolean written = reach.endOffset() > parts.offsets.flushed();
         List<SharedFile> files = new ArrayList<>();
-        List<Long> indexed = new ArrayList<>(snapshot ? List.of(active.baseOffset()) : List.of());
+        boolean firstBatch = written && parts.offsets.flushed() <= active.baseOffset();
+        List<Long> indexed = new ArrayList<>(snapshot || firstBatch ? List.of(active.baseOffset()) : List.of());
         for (Segment sealed : parts.dirty.sealed) {
             indexed.add(sealed.baseOffset());
             files.addAll(sealed.filesForCheckpoint());

@@ -329,6 +329,7 @@ final class LogRecovery {
             active.closeHandles();
             return false;
         }
+        SegmentChecksums.read(disk, directory, active.baseOffset()).verifyFirstBatch(parts.integrity);
         addSealedBelow(active.baseOffset());
         parts.segments.add(active);
         long from = ProducerReplay.restore(parts, end, nowMs);
@@ -370,6 +371,7 @@ final class LogRecovery {
             parts.segments.add(segment);
             scanned.add(segment);
             int from = segment.sizeInBytes();
+            SegmentChecksums.read(disk, directory, segment.baseOffset()).verifyFirstBatch(parts.integrity);
             int sizeFound = segment.fileSize();
             DamageReport damage = scan.run(segment);
             boolean plain = damage == null || damage.isPlainTornWrite();
@@ -519,11 +521,9 @@ final class LogRecovery {
                 file.file().sync();
             }
             if (segment.baseOffset() < parts.segments.active().baseOffset()
-                    || segment.baseOffset() < info.recoveryPoint()) {
+                    || !SegmentChecksums.read(disk, directory, segment.baseOffset())
+                            .isUpToDate()) {
                 SegmentChecksums.rewrite(disk, directory, segment.baseOffset());
-            } else {
-                // No recovery point vouches for its indexes yet.
-                disk.delete(SegmentFiles.of(directory, segment.baseOffset(), SegmentFiles.CHECKSUMS));
             }
             return;
         }

@@ -26,6 +26,7 @@ record SealedSegmentCheck(LogParts parts, long logStart, long importedTo, long n
      */
     void add(long base, long next, boolean indexed) throws IOException {
         SegmentChecksums checksums = SegmentChecksums.read(parts.disk, parts.directory, base);
+        checksums.verifyFirstBatch(parts.integrity);
         verifyEnd(base, next, checksums);
         boolean abortsMatch = checksums.matchesTransactionIndex();
         parts.segments.addUnopened(base);

@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +13,8 @@ import java.util.List;
 /**
  * The file {@code BASE.checksums}: length and hash of each index of a segment, because Apache Kafka's index formats have no
  * checksum. An index that does not match is rebuilt from the log, so a false alarm costs only time, and this file needs no atomic
- * update. A segment without it, as releases 1 and 2 wrote them, is trusted. Every method blocks.
+ * update. A segment without it, as releases 1 and 2 wrote them, is trusted. It also has the CRC of the segment's
+ * first batch. Every method blocks.
  */
 final class SegmentChecksums {
     private static final List<String> INDEXES =
@@ -22,8 +24,9 @@ final class SegmentChecksums {
     private static final int COMPACTED_BYTES = 6;
 
     private static final int EPOCHS_HASH = 7;
-    private static final int OWN_HASH = 8;
-    private static final int FILE_BYTES = 9 * Long.BYTES;
+    private static final int FIRST_BATCH_CRC = 8;
+    private static final int OWN_HASH = 9;
+    private static final int FILE_BYTES = 10 * Long.BYTES;
 
     /** Of FNV-1a, which can resume from its own result: a checkpoint reads only the new index entries. */
     private static final long PRIME = 0x100000001b3L;
@@ -34,7 +37,7 @@ final class SegmentChecksums {
     private final Disk disk;
     private final Path directory;
     private final long base;
-    private final long[] fields = {0, BASIS, 0, BASIS, 0, BASIS, -1, 0};
+    private final long[] fields = {0, BASIS, 0, BASIS, 0, BASIS, -1, 0, 0};
     private boolean unreadable;
 
     private SegmentChecksums(Disk disk, Path directory, long base) {
@@ -86,6 +89,7 @@ final class SegmentChecksums {
                 }
             }
             fields[EPOCHS_HASH] = epochsHash();
+            fields[FIRST_BATCH_CRC] = firstBatchCrc();
             write();
         });
         // Retention may have deleted the segment meanwhile.
@@ -117,6 +121,29 @@ final class SegmentChecksums {
         return fields[EPOCHS_HASH] == epochsHash();
     }
 
+    /** Reports a segment of the same name from elsewhere, such as a deleted topic: all of its batches would be valid. */
+    void verifyFirstBatch(LogIntegrity integrity) throws IOException {
+        long found = fields[FIRST_BATCH_CRC] == 0 ? 0 : firstBatchCrc();
+        if (found != 0 && found != fields[FIRST_BATCH_CRC]) {
+            integrity.corrupt(
+                    "%s does not begin with the batch that was written to it".formatted(path(SegmentFiles.LOG)));
+        }
+    }
+
+    boolean isUpToDate() throws IOException {
+        return matchesLookupIndexes() && matchesTransactionIndex() && fields[FIRST_BATCH_CRC] == firstBatchCrc();
+    }
+
+    /** 0 without a batch. */
+    private long firstBatchCrc() throws IOException {
+        try (DiskFile file = disk.open(path(SegmentFiles.LOG), Disk.Mode.READ)) {
+            var headers = new HeaderScan(file, 0, file.size());
+            return headers.next() ? headers.header().crc() : 0;
+        } catch (NoSuchFileException none) {
+            return 0;
+        }
+    }
+
     boolean allowsLogSize(long bytes) {
         return fields[COMPACTED_BYTES] < 0 || fields[COMPACTED_BYTES] == bytes;
     }
@@ -128,7 +155,7 @@ final class SegmentChecksums {
                 return true;
             }
         }
-        return fields[COMPACTED_BYTES] >= 0;
+        return fields[COMPACTED_BYTES] >= 0 || (fields[FIRST_BATCH_CRC] != 0 && size(path(SegmentFiles.LOG)) == 0);
     }
 
     private boolean matches(int i) throws IOException {

@@ -3,6 +3,7 @@ package io.odradek.log.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WholeFile;
 import io.odradek.log.segment.Segment;
@@ -129,5 +130,23 @@ final class LogIntegrityTest {
             }
             disk.flipBit(path, bit);
         }
+    }
+
+    @Test
+    void aSegmentOfAnotherTopicIsFoundBeforeAnyCheckpoint() throws IOException {
+        Path young = Path.of("/young-0");
+        PartitionLog log = PartitionLog.create(disk, young, new UUID(3, 4), CONFIG, OpenInfo.UNKNOWN, 0);
+        log.appendMarker(7, (short) 0, new TransactionMarker(true, 0), 3, 0);
+        LogConformance.flush(log);
+        log.close(false);
+        WholeFile.replace(
+                disk,
+                SegmentFiles.of(young, 0, SegmentFiles.LOG),
+                read(SegmentFiles.of(DIRECTORY, 0, SegmentFiles.LOG)));
+        assertEquals(
+                LogCondition.CORRUPT,
+                PartitionLog.open(disk, young, CONFIG, OpenInfo.UNKNOWN, 0)
+                        .integrity()
+                        .condition());
     }
 }

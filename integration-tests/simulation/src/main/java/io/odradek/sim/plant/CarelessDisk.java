@@ -4,6 +4,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 
@@ -29,6 +30,18 @@ final class CarelessDisk extends WrappedDisk {
 
     static Disk withoutRename(Disk disk, Predicate<Path> names) {
         return new CarelessDisk(disk, _ -> false, names, _ -> false);
+    }
+
+    static Disk withoutReading(Disk disk, Predicate<Path> files) {
+        return new WrappedDisk(disk) {
+            @Override
+            public DiskFile open(Path path, Mode mode) throws IOException {
+                if (mode == Mode.READ && files.test(path)) {
+                    throw new NoSuchFileException(path.toString());
+                }
+                return super.open(path, mode);
+            }
+        };
     }
 
     static Disk withoutClose(Disk disk, Predicate<Path> files) {

@@ -219,10 +219,12 @@ public enum Plant implements Bugs {
                             m.transactionResult()));
         }
     },
-    ABORTS_NOT_SYNCED("which transactions were aborted is not synced") {
+    ABORTS_NOT_SYNCED("which transactions were aborted is neither synced nor checksummed") {
         @Override
         public Disk disk(int host, Disk real) {
-            return CarelessDisk.withoutSync(real, path -> ends(path, ".txnindex"));
+            return CarelessDisk.withoutSync(
+                    CarelessDisk.withoutReading(real, path -> ends(path, ".checksums")),
+                    path -> ends(path, ".txnindex"));
         }
     },
     DECISIONS_NOT_SYNCED("how a transaction ends is told before it is synced") {
