@@ -9,7 +9,7 @@
     <it.dist>${project.basedir}/../deploy/target/odradek</it.dist>
     <!-- Which cluster tests run, as a JUnit tag expression. See "Tests" in CONTRIBUTING.md. -->
     <it.tags>smoke</it.tags>
-    <it.forks>3</it.forks>
+    <it.forks>2</it.forks>
   </properties>
   <profiles>
     <profile>

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The image: one node, configured by its environment or a file, killed, restarted, shut in. */
-@SideBySide
 final class ContainerIT {
     private static final Duration START = Duration.ofSeconds(60);
 

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * This class runs while others do, in a JVM of its own: it judges no pause or rate, and has no fixed port. Classes without
+ * This class runs while another does, in a JVM of its own: it judges no pause or rate, and has no fixed port. Classes without
  * it have the machine to themselves.
  */
 @Target(ElementType.TYPE)

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * status 1, no stack trace.
  */
 @ExtendWith(LogTails.class)
-@SideBySide
 final class StartErrorsIT {
     private static final Distribution DIST = Distribution.underTest();
 
