@@ -8,12 +8,9 @@ import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,11 +41,10 @@ final class LogRecovery {
     private final LogConfig config;
     private final OpenInfo info;
     private final long nowMs;
-    private final TreeSet<Long> bases = new TreeSet<>();
-    private final Set<Long> indexed = new HashSet<>();
+    private final SegmentListing listing;
+    private final NavigableSet<Long> bases;
     private final List<Segment> scanned = new ArrayList<>();
     private @Nullable Segment loose;
-    private long importedTo = -1;
 
     /** The topic of a log that begins. */
     private @Nullable UUID newOwner;
@@ -62,6 +58,8 @@ final class LogRecovery {
         this.nowMs = nowMs;
         this.parts = new LogParts(disk, directory, config, journal);
         this.replay = new JournalReplay(parts);
+        this.listing = new SegmentListing(parts);
+        this.bases = listing.bases();
     }
 
     /** Leaves no file open: a start opens more logs than a process may have files. */
@@ -112,7 +110,8 @@ final class LogRecovery {
     }
 
     private LogParts run() throws IOException {
-        readDirectory();
+        listing.read(replay);
+        listing.deleteBelow(logStart());
         loadEpochs();
         boolean epochsVerified = true;
         if (bases.isEmpty()) {
@@ -166,7 +165,7 @@ final class LogRecovery {
     }
 
     private void loadEpochs() throws IOException {
-        parts.epochs.verifiableFrom(importedTo);
+        parts.epochs.verifiableFrom(listing.importedTo());
         try {
             EpochCheckpoint.load(disk, directory, parts.epochs);
         } catch (LogException malformed) {
@@ -189,7 +188,7 @@ final class LogRecovery {
 
     private boolean hasValidIndexes(long base) throws IOException {
         SegmentChecksums checksums = SegmentChecksums.read(disk, directory, base);
-        return indexed.contains(base) && checksums.matchesLookupIndexes() && checksums.matchesTransactionIndex();
+        return listing.isIndexed(base) && checksums.matchesLookupIndexes() && checksums.matchesTransactionIndex();
     }
 
     private void begin(UUID owner) throws IOException {
@@ -205,71 +204,6 @@ final class LogRecovery {
         Path parent = directory.getParent();
         if (parent != null) {
             disk.syncDirectory(parent);
-        }
-    }
-
-    // ------------------------------------------------------------------ names
-
-    private void readDirectory() throws IOException {
-        List<Path> files = disk.list(directory);
-        if (SegmentSwap.recover(disk, directory, files)) {
-            files = disk.list(directory);
-        }
-        if (files.isEmpty()) {
-            disk.createDirectories(directory);
-            parts.dirty.directories.add(directory);
-            Path parent = directory.getParent();
-            if (parent != null) {
-                parts.dirty.directories.add(parent);
-            }
-            return;
-        }
-        Set<Long> offsetIndexes = new HashSet<>();
-        for (Path file : files) {
-            SegmentFiles.offset(file, SegmentFiles.LOG).ifPresent(bases::add);
-            SegmentFiles.offset(file, SegmentFiles.OFFSET_INDEX).ifPresent(offsetIndexes::add);
-            SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(parts.snapshots::found);
-            importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo);
-            replay.found(file);
-            parts.integrity.found(file);
-            parts.startMarker.found(file);
-            if (file.endsWith(Truncation.MARK)) {
-                parts.truncation.found();
-            }
-            if (file.toString().endsWith(".tmp")) {
-                disk.delete(file); // a replacement that a crash interrupted
-            }
-        }
-        for (Path file : files) {
-            OptionalLong base = SegmentFiles.offset(file, SegmentFiles.TIME_INDEX);
-            if (base.isPresent() && offsetIndexes.contains(base.getAsLong())) {
-                indexed.add(base.getAsLong());
-            }
-            deleteIfOrphan(file, base);
-            deleteIfOrphan(file, SegmentFiles.offset(file, SegmentFiles.OFFSET_INDEX));
-            deleteIfOrphan(file, SegmentFiles.offset(file, SegmentFiles.TRANSACTION_INDEX));
-            deleteIfOrphan(file, SegmentFiles.offset(file, SegmentFiles.CHECKSUMS));
-        }
-        deleteBelowStart();
-    }
-
-    private void deleteIfOrphan(Path file, OptionalLong base) throws IOException {
-        if (base.isPresent() && !bases.contains(base.getAsLong())) {
-            disk.delete(file);
-        }
-    }
-
-    /**
-     * Segments that end at or below the log's start were deleted before the crash, or should be.
-     */
-    private void deleteBelowStart() throws IOException {
-        while (bases.size() > 1) {
-            Long second = bases.higher(bases.first());
-            if (second == null || second > logStart()) {
-                return;
-            }
-            Segment.deleteFiles(disk, directory, bases.first());
-            bases.pollFirst();
         }
     }
 
@@ -403,7 +337,8 @@ final class LogRecovery {
                 }
                 break;
             }
-            boolean joins = next == segment.nextOffset() || (next > segment.nextOffset() && next <= importedTo);
+            boolean joins =
+                    next == segment.nextOffset() || (next > segment.nextOffset() && next <= listing.importedTo());
             if (!joins && segment.nextOffset() < next && next < info.durableOffset()) {
                 // No crash explains this gap, and the segments after it hold committed records.
                 parts.integrity.hole(segment.nextOffset(), next, "a segment is short or gone");
@@ -424,7 +359,7 @@ final class LogRecovery {
         }
         parts.epochs.restore(
                 saved.entries(), scan.epochsFound(), parts.segments.active().nextOffset());
-        scan.checkLastOffset(Math.max(importedTo, Math.max(info.recoveryPoint(), info.durableOffset())));
+        scan.checkLastOffset(Math.max(listing.importedTo(), Math.max(info.recoveryPoint(), info.durableOffset())));
         if (!info.cleanShutdown() || replay.isDue() || parts.segments.end() != info.recoveryPoint()) {
             parts.integrity.worsen(LogCondition.UNVERIFIED);
         }
@@ -474,9 +409,9 @@ final class LogRecovery {
     }
 
     private void addSealedBelow(long base) throws IOException {
-        var check = new SealedSegmentCheck(parts, logStart(), importedTo, nowMs);
+        var check = new SealedSegmentCheck(parts, logStart(), listing.importedTo(), nowMs);
         for (Long sealed : bases.headSet(base)) {
-            check.add(sealed, Objects.requireNonNull(bases.higher(sealed)), indexed.contains(sealed));
+            check.add(sealed, Objects.requireNonNull(bases.higher(sealed)), listing.isIndexed(sealed));
         }
         parts.segments.endOfUnopened(base);
     }
