@@ -69,15 +69,13 @@ public final class LogKeys {
     public static final ConfigKey<Long> ROLL_JITTER_MS = ofOptionalLong(
                     "log.roll.jitter.ms",
                     0,
-                    "partitions that are written at their own pace are closed at their own time.")
-            .dynamic()
-            .withoutEffect();
+                    "Largest random time by which a segment rolls early, in milliseconds, so that partitions do not all roll at once.")
+            .dynamic();
     public static final ConfigKey<Integer> ROLL_JITTER_HOURS = ofInt(
-                    "log.roll.jitter.hours",
-                    0,
-                    0,
-                    "partitions that are written at their own pace are closed at their own time.")
-            .withoutEffect();
+            "log.roll.jitter.hours",
+            0,
+            0,
+            "Largest random time by which a segment rolls early, in hours, where log.roll.jitter.ms is not set.");
     public static final ConfigKey<Integer> INDEX_BYTES = ofInt(
                     "log.index.size.max.bytes", 10 << 20, 4, "Largest size of a segment's offset index.")
             .dynamic();
@@ -147,13 +145,16 @@ public final class LogKeys {
             .dynamic()
             .withoutEffect();
     public static final ConfigKey<Long> FLUSH_MESSAGES = ofLong(
-                    "log.flush.interval.messages", Long.MAX_VALUE, 1, "log.flush.policy says when records are flushed.")
-            .dynamic()
-            .withoutEffect();
+                    "log.flush.interval.messages",
+                    Long.MAX_VALUE,
+                    1,
+                    "With log.flush.policy=page-cache, a replica fsyncs when this many records are unflushed, before it acknowledges the last of them.")
+            .dynamic();
     public static final ConfigKey<Long> FLUSH_MS = ofOptionalLong(
-                    "log.flush.interval.ms", 0, "log.flush.policy says when records are flushed.")
-            .dynamic()
-            .withoutEffect();
+                    "log.flush.interval.ms",
+                    0,
+                    "With log.flush.policy=page-cache, the longest time from an append until its fsync begins.")
+            .dynamic();
     public static final ConfigKey<Boolean> PREALLOCATE = ofBoolean(
                     "log.preallocate", false, "files grow as they are written.")
             .dynamic()

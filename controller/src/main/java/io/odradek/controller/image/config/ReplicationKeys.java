@@ -113,6 +113,12 @@ public final class ReplicationKeys {
                     "How long an idle producer's sequence numbers are remembered.")
             .dynamic();
 
+    public static final ConfigKey<Integer> PRODUCER_EXPIRATION_CHECK_MS = ofInt(
+            "producer.id.expiration.check.interval.ms",
+            600_000,
+            1,
+            "How often idle producers are expired. Every retention check expires them, too.");
+
     public static final ConfigKey<Long> LEADER_THROTTLED_RATE = ofLong(
                     "leader.replication.throttled.rate",
                     Long.MAX_VALUE,
@@ -162,6 +168,7 @@ public final class ReplicationKeys {
             FETCH_SESSIONS,
             DESCRIBED_PARTITIONS,
             PRODUCER_EXPIRATION_MS,
+            PRODUCER_EXPIRATION_CHECK_MS,
             LEADER_THROTTLED_RATE,
             FOLLOWER_THROTTLED_RATE,
             QUOTA_WINDOWS,

@@ -77,15 +77,24 @@ public final class TopicKeys {
                             + " time, whatever message.timestamp.type says.")
             .with(Trait.OWN)));
 
+    public static final ResourceKey<Long> DELIVERY_TIME_MAX_MS = add(ResourceKey.alone(ConfigKey.key(
+                    "delivery.time.max.ms",
+                    ConfigType.LONG,
+                    "604800000",
+                    ValueRule.integer64(0, Long.MAX_VALUE),
+                    "The longest time by which a record's delivery.time header postpones retention.ms and compaction; 0: they ignore the header.")
+            .with(Trait.OWN)));
+
     public static final ResourceKey<Boolean> REMOTE_STORAGE = off("remote.storage.enable");
     public static final ResourceKey<Long> LOCAL_RETENTION_BYTES = tiered("local.retention.bytes", -2, -2);
     public static final ResourceKey<Long> LOCAL_RETENTION_MS = tiered("local.retention.ms", -2, -2);
 
+    public static final ResourceKey<Long> FLUSH_MESSAGES = same("flush.messages", LogKeys.FLUSH_MESSAGES);
+    public static final ResourceKey<Long> FLUSH_MS = add(new ResourceKey<>(
+            LogKeys.FLUSH_MS.named("flush.ms").byDefault("9223372036854775807"),
+            List.of(new Synonym(LogKeys.FLUSH_MS, 1))));
+
     static {
-        same("flush.messages", LogKeys.FLUSH_MESSAGES);
-        add(new ResourceKey<>(
-                LogKeys.FLUSH_MS.named("flush.ms").byDefault("9223372036854775807"),
-                List.of(new Synonym(LogKeys.FLUSH_MS, 1))));
         same("preallocate", LogKeys.PREALLOCATE);
         off("remote.log.copy.disable");
         off("remote.log.delete.on.disable");
