@@ -128,7 +128,7 @@ final class Handlers {
         List<ApiHandler<?>> handlers = new ArrayList<>(data);
         handlers.addAll(AdminApis.handlers(forwarder, levels, nodeId));
         handlers.addAll(UnsupportedApis.handlers());
-        ShareGroups shareGroups = new ShareGroups(coordination.groups());
+        ShareGroups shareGroups = new ShareGroups(coordination.groups(), coordination.queues());
         StartOffsets starts = new StartOffsets(shareGroups, coordination.queues(), coordination.ends(), view);
         handlers.addAll(GroupApis.handlers(coordination.groups(), view, starts::deleteAll));
         handlers.addAll(ShareApis.ofGroups(shareGroups, view));

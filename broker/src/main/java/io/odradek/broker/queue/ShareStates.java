@@ -97,7 +97,20 @@ public final class ShareStates {
 
     /** Lets the group begin anew at {@code startOffset}. */
     public void initialize(ShareKey key, long startOffset, Consumer<ErrorCode> then) {
-        var partition = new InitializeShareGroupStateRequest.PartitionData(key.partition(), -1, startOffset);
+        initialize(key, -1, startOffset, then);
+    }
+
+    /** Sets the start offset unless the share partition already has state; both count as success. */
+    public void initializeIfAbsent(ShareKey key, long startOffset, Consumer<ErrorCode> then) {
+        initialize(
+                key,
+                ShareCoordinator.IF_ABSENT,
+                startOffset,
+                error -> then.accept(error == ErrorCode.FENCED_STATE_EPOCH ? ErrorCode.NONE : error));
+    }
+
+    private void initialize(ShareKey key, int stateEpoch, long startOffset, Consumer<ErrorCode> then) {
+        var partition = new InitializeShareGroupStateRequest.PartitionData(key.partition(), stateEpoch, startOffset);
         var topic = new InitializeShareGroupStateRequest.InitializeStateData(key.topicId(), List.of(partition));
         ask(
                 key,

@@ -14,8 +14,10 @@ import io.odradek.broker.coordinator.runtime.Effects;
 import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.share.ShareKey;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
+import io.odradek.broker.queue.Queues;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.ShareGroupDescribeRequest;
@@ -23,11 +25,21 @@ import io.odradek.wire.message.ShareGroupDescribeResponse;
 import io.odradek.wire.message.ShareGroupDescribeResponse.DescribedGroup;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
 import io.odradek.wire.message.ShareGroupHeartbeatResponse;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** ShareGroupHeartbeat and ShareGroupDescribe, and what others ask group coordinators of share groups. Thread-safe. */
-public record ShareGroups(Coordinators<? extends GroupRequests> coordinators) {
+public record ShareGroups(
+        Coordinators<? extends GroupRequests> coordinators,
+        @Nullable Queues queues) {
+    /** Without share coordinators: partitions that are added to a topic are not assigned. */
+    public ShareGroups(Coordinators<? extends GroupRequests> coordinators) {
+        this(coordinators, null);
+    }
+
+    private record Heartbeat(ShareGroupHeartbeatResponse response, List<ShareKey> toInitialize) {}
+
     /** One step of the protocol. */
     interface Decision<R> {
         R of(ShareProtocol protocol, Now now, Effects out);
@@ -53,9 +65,17 @@ public record ShareGroups(Coordinators<? extends GroupRequests> coordinators) {
         ask(
                 request.groupId(),
                 Access.WRITE,
-                (protocol, now, out) -> protocol.heartbeat(from, request, now, out),
-                new Answer<ShareGroupHeartbeatResponse>(
-                        responder::reply, error -> heartbeatRefusal(request, error, null)));
+                (protocol, now, out) -> new Heartbeat(
+                        protocol.heartbeat(from, request, now, out),
+                        protocol.claimInitialization(request.groupId(), now)),
+                new Answer<Heartbeat>(
+                        heartbeat -> {
+                            if (queues != null && !heartbeat.toInitialize.isEmpty()) {
+                                new AddedPartitions(this, queues).initialize(request.groupId(), heartbeat.toInitialize);
+                            }
+                            responder.reply(heartbeat.response);
+                        },
+                        error -> new Heartbeat(heartbeatRefusal(request, error, null), List.of())));
     }
 
     static ShareGroupHeartbeatResponse heartbeatRefusal(

@@ -34,6 +34,9 @@ public final class ShareCoordinator implements ReplicatedState {
     /** Of who knows nothing of a state yet. */
     public static final long NO_MARK = -1;
 
+    /** In place of a state epoch: {@link #initialize} is fenced by any existing state, so it can safely be repeated. */
+    public static final int IF_ABSENT = 0;
+
     /** So many records and batches are loaded in some milliseconds. */
     private static final long LOG_WEIGHT_MIN = 10_000;
 
@@ -201,20 +204,20 @@ public final class ShareCoordinator implements ReplicatedState {
     /**
      * Forgets what was delivered, and lets the group begin at {@code startOffset}.
      *
-     * @param stateEpoch -1 for a new one
+     * @param stateEpoch -1 for a new one, or {@link #IF_ABSENT}
      */
     public Outcome initialize(ShareKey key, int stateEpoch, long startOffset, Now now, Effects out) {
         if (!exists(key)) {
             return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         @Nullable KeptState kept = states.get(key);
-        if (kept != null && stateEpoch != -1 && stateEpoch < kept.stateEpoch()) {
+        if (kept != null && (stateEpoch == IF_ABSENT || (stateEpoch != -1 && stateEpoch < kept.stateEpoch()))) {
             return Outcome.refused(ErrorCode.FENCED_STATE_EPOCH);
         }
         if (kept == null && !admitNew(key)) {
             return Outcome.refused(ErrorCode.POLICY_VIOLATION);
         }
-        int epoch = stateEpoch == -1 ? highestStateEpoch + 1 : stateEpoch;
+        int epoch = stateEpoch == -1 || stateEpoch == IF_ABSENT ? highestStateEpoch + 1 : stateEpoch;
         long start = Math.max(ShareState.UNBEGUN, startOffset);
         begin(key, new ShareState(epoch, kept == null ? 0 : kept.leaderEpoch(), start, List.of()), now, out);
         return FINE;

@@ -28,14 +28,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One share group. What its records say is changed by replay alone. */
 public final class ShareGroup implements Group {
+    private static final long INITIALIZATION_BACKOFF_MS = 500;
+
     private final String groupId;
     private final SortedMap<String, ShareMember> members = new TreeMap<>();
     private final SortedMap<UUID, TopicPartitionsInfo> topics = new TreeMap<>();
+    private final SortedMap<UUID, TopicPartitionsInfo> initializing = new TreeMap<>();
+    private long nextInitializationMs = Long.MIN_VALUE;
     private int epoch;
     private long metadataHash;
     private int assignmentEpoch;
@@ -60,8 +63,13 @@ public final class ShareGroup implements Group {
             }
             case ShareGroupStatePartitionMetadataValue it -> {
                 topics.clear();
-                Stream.concat(it.initializingTopics().stream(), it.initializedTopics().stream())
-                        .forEach(topic -> topics.put(topic.topicId(), topic));
+                initializing.clear();
+                it.initializedTopics().forEach(topic -> topics.put(topic.topicId(), topic));
+                // Apache Kafka also lists new topics as initializing. Here, the first fetch creates their state.
+                it.initializingTopics()
+                        .forEach(topic -> (topics.containsKey(topic.topicId()) ? initializing : topics)
+                                .put(topic.topicId(), topic));
+                lookedAt = Long.MIN_VALUE;
             }
             case ShareGroupMemberMetadataValue it ->
                 members.put(memberId, new ShareMember(it, was.current(), was.target()));
@@ -82,9 +90,23 @@ public final class ShareGroup implements Group {
         return Collections.unmodifiableSortedMap(members);
     }
 
-    /** Those in which it may have a start offset, by id. */
+    /** Those in which it may have a start offset, by id, with the partitions that may be assigned. */
     SortedMap<UUID, TopicPartitionsInfo> topics() {
         return Collections.unmodifiableSortedMap(topics);
+    }
+
+    /** Partitions that were added to those topics and have no start offset yet, by topic id. */
+    SortedMap<UUID, TopicPartitionsInfo> initializing() {
+        return Collections.unmodifiableSortedMap(initializing);
+    }
+
+    /** Whether to try to initialize them now; limits the attempts of a group with many members. */
+    boolean claimInitialization(long nowMs) {
+        if (initializing.isEmpty() || nowMs < nextInitializationMs) {
+            return false;
+        }
+        nextInitializationMs = nowMs + INITIALIZATION_BACKOFF_MS;
+        return true;
     }
 
     SortedSet<String> subscriptions() {

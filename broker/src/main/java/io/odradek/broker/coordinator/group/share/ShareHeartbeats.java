@@ -164,15 +164,12 @@ final class ShareHeartbeats {
 
     /** Changes of topics wait for the next heartbeat, for nobody could learn of them earlier. */
     private void rebalance(ShareGroup group, boolean regroup, ClusterImage image, Now now, Effects out) {
-        if (regroup || group.needsLook(image)) {
-            long hash = MetadataHash.of(group.subscriptions(), image);
-            if (regroup || hash != group.metadataHash()) {
-                out.append(epoch(group.groupId(), group.epoch() + 1, hash));
-                ShareTopics.add(group, group.subscriptions(), image, out);
-            }
+        if (regroup || (group.needsLook(image) && metadataHash(group, image) != group.metadataHash())) {
+            ShareTopics.add(group, group.subscriptions(), image, out);
+            out.append(epoch(group.groupId(), group.epoch() + 1, metadataHash(group, image)));
         }
         if (group.isAssignmentDue(now.wallMs())) {
-            SimpleAssignor.assign(group.members(), image).forEach((id, partitions) -> {
+            SimpleAssignor.assign(group, image).forEach((id, partitions) -> {
                 if (!partitions.equals(member(group, id).target().topicPartitions())) {
                     out.append(CoordinatorRecord.of(
                             new ShareGroupTargetAssignmentMemberKey(group.groupId(), id),
@@ -182,6 +179,14 @@ final class ShareHeartbeats {
             });
             out.append(assignmentEpoch(group.groupId(), group.epoch(), now.wallMs()));
         }
+    }
+
+    /** Also changes when an added partition becomes assignable. */
+    private static long metadataHash(ShareGroup group, ClusterImage image) {
+        return MetadataHash.of(group.subscriptions(), image)
+                + group.initializing().values().stream()
+                        .mapToLong(topic -> topic.partitions().size())
+                        .sum();
     }
 
     void heard(ShareGroup group, String id, ClusterImage image, Now now) {

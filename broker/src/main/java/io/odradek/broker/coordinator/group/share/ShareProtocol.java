@@ -8,6 +8,7 @@ import io.odradek.broker.coordinator.group.shared.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.Effects;
 import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.share.ShareKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ErrorCode;
@@ -101,6 +102,20 @@ public final class ShareProtocol {
                     .errorMessage(refused.getMessage())
                     .build();
         }
+    }
+
+    /** The group's added partitions, if it is time to give them start offset 0 and then call {@link #initialized}. */
+    public List<ShareKey> claimInitialization(String groupId, Now now) {
+        return groups.find(groupId) instanceof ShareGroup group
+                        && !group.isEmpty()
+                        && group.claimInitialization(now.monotonicMs())
+                ? ShareTopics.initializing(group)
+                : List.of();
+    }
+
+    /** These partitions have a start offset, so the next heartbeat assigns them. */
+    public Topics initialized(String groupId, Set<ShareKey> keys, Effects out) {
+        return topics(() -> heartbeats.find(groupId), false, group -> ShareTopics.initialized(group, keys, image, out));
     }
 
     public DescribedGroup describe(String groupId) {

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Lays a topic's subscribers and its partitions side by side, each in equal lengths, and gives a member the partitions
@@ -22,25 +21,28 @@ final class SimpleAssignor {
     private SimpleAssignor() {}
 
     /** By member. */
-    static Map<String, List<TopicPartition>> assign(SortedMap<String, ShareMember> members, ClusterImage image) {
+    static Map<String, List<TopicPartition>> assign(ShareGroup group, ClusterImage image) {
         SortedMap<String, List<String>> subscribers = new TreeMap<>();
         Map<String, List<TopicPartition>> assigned = new LinkedHashMap<>();
-        members.forEach((id, member) -> {
+        group.members().forEach((id, member) -> {
             assigned.put(id, new ArrayList<>());
             for (String topic : new TreeSet<>(member.metadata().subscribedTopicNames())) {
                 subscribers.computeIfAbsent(topic, _ -> new ArrayList<>()).add(id);
             }
         });
-        subscribers.forEach((name, ids) -> image.topic(name).ifPresent(topic -> {
-            long partitions = topic.partitions().size();
-            for (int i = 0; i < ids.size(); i++) {
-                int from = (int) (i * partitions / ids.size());
-                int to = (int) Math.ceilDiv((i + 1) * partitions, ids.size());
-                Objects.requireNonNull(assigned.get(ids.get(i)))
-                        .add(new TopicPartition(
-                                topic.id(), IntStream.range(from, to).boxed().toList()));
-            }
-        }));
+        subscribers.forEach((name, ids) -> image.topic(name)
+                .map(topic -> group.topics().get(topic.id()))
+                .ifPresent(topic -> {
+                    long partitions = topic.partitions().size();
+                    for (int i = 0; i < ids.size(); i++) {
+                        int from = (int) (i * partitions / ids.size());
+                        int to = (int) Math.ceilDiv((i + 1) * partitions, ids.size());
+                        Objects.requireNonNull(assigned.get(ids.get(i)))
+                                .add(new TopicPartition(
+                                        topic.topicId(),
+                                        List.copyOf(topic.partitions().subList(from, to))));
+                    }
+                }));
         return assigned;
     }
 }
