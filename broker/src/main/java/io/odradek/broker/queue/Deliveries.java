@@ -138,6 +138,7 @@ final class Deliveries {
     }
 
     Taken take(String member, Want want, ShareRules rules) {
+        surveyor.configure(rules);
         List<LogSlice> slices = new ArrayList<>(1);
         List<Span<Integer>> acquired = new ArrayList<>(1);
         long nowMs = tools.now().monotonicMs();

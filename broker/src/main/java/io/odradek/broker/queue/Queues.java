@@ -38,6 +38,11 @@ public final class Queues {
         this.sessions = parts.stream()
                 .map(part -> new ShareSessions(part.tools(), queues))
                 .toList();
+        metadata.addListener((_, delta) -> {
+            if (!delta.configs().isEmpty()) {
+                parts.forEach(part -> part.tools().shard().execute(() -> part.configsChanged(delta.configs())));
+            }
+        });
     }
 
     /** @param done told on any shard */

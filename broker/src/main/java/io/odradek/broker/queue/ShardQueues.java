@@ -5,11 +5,13 @@ import io.odradek.broker.coordinator.share.Span;
 import io.odradek.broker.queue.rules.Acknowledgement;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.wire.api.ErrorCode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +97,14 @@ final class ShardQueues {
             ErrorCode gate = gate(partition);
             then.accept(gate == ErrorCode.NONE ? ErrorCode.INVALID_RECORD_STATE : gate);
         }
+    }
+
+    /** Applies changed configs, which may make records deliverable to members that are waiting. */
+    void configsChanged(Set<ConfigResource> changed) {
+        partitions.values().stream()
+                .filter(partition -> partition.isConfiguredBy(changed))
+                .toList()
+                .forEach(SharePartition::changed);
     }
 
     /** Who was woken for the partition does not come. */

@@ -10,6 +10,7 @@ import io.odradek.broker.queue.rules.ShareRules;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.log.io.ColdRead;
 import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
@@ -167,6 +168,11 @@ final class SharePartition implements StateWriter.Listener {
             rules = tools.settings().of(image, key.groupId());
         }
         return true;
+    }
+
+    boolean isConfiguredBy(Set<ConfigResource> resources) {
+        return resources.contains(ConfigResource.group(key.groupId()))
+                || resources.contains(ConfigResource.topic(topic));
     }
 
     /** Where there is nothing for it, the taker is woken when there may be. */

@@ -4,6 +4,7 @@ import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.queue.rules.Ledger;
 import io.odradek.broker.queue.rules.ShareRules;
 import io.odradek.broker.queue.rules.Survey;
+import io.odradek.broker.queue.rules.Visibility;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.FetchWatch.Order;
 import io.odradek.broker.replica.partition.PartitionRead;
@@ -50,7 +51,7 @@ final class Surveyor implements FetchWatch.Subscriber {
     private final Role role;
     private final Runnable changed;
     private FetchWatch watch;
-    private boolean readsCommitted;
+    private Visibility visibility = Visibility.ALL;
 
     /** A read is under way, or failed a moment ago. */
     private boolean busy;
@@ -75,23 +76,30 @@ final class Surveyor implements FetchWatch.Subscriber {
 
     private FetchWatch watch() {
         // With an empty rack, a follower serves it, too.
-        var fetcher = new FetchWatch.Fetcher(-1, -1, tools.shard().nanoTime(), "", readsCommitted, true);
+        var fetcher = new FetchWatch.Fetcher(-1, -1, tools.shard().nanoTime(), "", visibility.readsCommitted(), true);
         return new FetchWatch(this, fetcher, partition.topicId(), partition.partition(), partition);
     }
 
-    /** Reads on if the ledger wants more. */
-    void go(ShareRules rules) {
-        if (rules.readsCommitted() != readsCommitted) {
-            readsCommitted = rules.readsCommitted();
+    /** Applies changed configs to the ledger and to further reads. */
+    void configure(ShareRules rules) {
+        var current = new Visibility(rules.readsCommitted(), tools.replicas().deliveryDelayMs(partition));
+        ledger.visibility(current);
+        if (!current.equals(visibility)) {
+            visibility = current;
             watch.end();
             watch = watch();
             waiting = false;
         }
+    }
+
+    /** Reads on if the ledger wants more. */
+    void go(ShareRules rules) {
+        configure(rules);
         if (busy || waiting || !ledger.wantsSurvey(rules)) {
             return;
         }
         try {
-            readFrom(ledger.surveyed());
+            readFrom(ledger.surveyFrom());
         } catch (ColdRead cold) {
             busy = true;
             tools.replicas().bring(cold, this::goOn);
@@ -108,7 +116,7 @@ final class Surveyor implements FetchWatch.Subscriber {
         } else if (slice != null) {
             busy = true;
             FetchWatch reader = watch;
-            tools.offShard(() -> survey(slice, read.aborted(), reader), survey -> learn(from, survey));
+            tools.offShard(() -> survey(slice, read.aborted(), reader), survey -> learn(from, survey, reader));
         } else if (read.error() == ErrorCode.NONE && !read.more()) {
             waiting = true;
         } else {
@@ -131,8 +139,12 @@ final class Surveyor implements FetchWatch.Subscriber {
         }
     }
 
-    private void learn(long from, Survey survey) {
+    private void learn(long from, Survey survey, FetchWatch reader) {
         if (ended) {
+            return;
+        }
+        if (!reader.equals(watch)) { // It was read under the previous configs.
+            goOn();
             return;
         }
         Now now = tools.now();

@@ -288,6 +288,12 @@ public final class ShardReplicas {
         return partitions.access(key);
     }
 
+    /** The {@code delivery.delay.ms} that reads of the replica go by; 0 when it is not here. */
+    public long deliveryDelayMs(PartitionKey key) {
+        @Nullable AssignedPartition assigned = partitions.get(key);
+        return assigned == null ? 0 : assigned.settings.deliveryDelayMs();
+    }
+
     /** Every replica that is here. */
     public List<PartitionAccess> all() {
         List<PartitionAccess> all = new ArrayList<>(partitions.all().size());

@@ -1,6 +1,7 @@
 package io.odradek.broker.queue.rules;
 
 import io.odradek.broker.coordinator.share.Span;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -114,6 +115,17 @@ final class DelayedRecords {
     /** The lowest offset that waits, or {@code otherwise} if that is lower. */
     long firstOr(long otherwise) {
         return head == end ? otherwise : Math.min(otherwise, firsts[head]);
+    }
+
+    /** The lowest offset from {@code offset} on that waits; {@link Long#MAX_VALUE} if there is none. */
+    long firstFrom(long offset) {
+        int found = Arrays.binarySearch(firsts, head, end, offset);
+        for (int entry = found >= 0 ? found : Math.max(head, -found - 2); entry < end; entry++) {
+            if (lasts[entry] >= offset) {
+                return Math.max(offset, firsts[entry]);
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /** {@link Long#MAX_VALUE} if there is none. */

@@ -45,6 +45,8 @@ public final class Ledger {
     private final Spans<Lock> held = new Spans<>();
     private final Spans<Delivery> settling = new Spans<>();
     private final Spans<Delivery> unwritten = new Spans<>();
+    private final Rescan rescan = new Rescan(this::nextUnfinished);
+    private Visibility visibility = Visibility.ALL;
     private long surveyed;
     private long writtenStart;
     private long lockEndsMs = Long.MAX_VALUE;
@@ -105,9 +107,13 @@ public final class Ledger {
     /** The records are in the log and due: they are available, unless something else was heard of them. */
     private void offer(long first, long last) {
         available.put(first, last, 0);
-        if (heard.isEmpty()) {
-            return;
+        if (!heard.isEmpty()) {
+            applyHeard(first, last);
         }
+        dropHidden(first, last);
+    }
+
+    private void applyHeard(long first, long last) {
         for (Span<Delivery> known : heard.within(first, last)) {
             if (known.value().state() == State.AVAILABLE) {
                 available.put(known.first(), known.last(), known.value().count());
@@ -125,13 +131,46 @@ public final class Ledger {
         return surveyed;
     }
 
+    /** Where the next survey is to begin. */
+    public long surveyFrom() {
+        return Math.min(rescan.position(), surveyed);
+    }
+
+    /** What later surveys go by. If it differs from before, unfinished records are surveyed again before they are delivered. */
+    public void visibility(Visibility current) {
+        if (!current.equals(visibility)) {
+            visibility = current;
+            rescan.restart();
+        }
+    }
+
+    private long nextUnfinished(long offset) {
+        long next = delayed.firstFrom(offset);
+        for (Spans<?> records : List.of(available, held, settling)) {
+            @Nullable Span<?> span = records.from(offset);
+            if (span != null) {
+                next = Math.min(next, Math.max(offset, span.first()));
+            }
+        }
+        return next;
+    }
+
+    /** For records that have just become available: a rescan may have found them aborted meanwhile. */
+    private void dropHidden(long first, long last) {
+        rescan.hiddenWithin(first, last).forEach(hidden -> vanished(hidden.first(), hidden.last()));
+    }
+
     /** Whether more of the log should be looked at. */
     public boolean wantsSurvey(ShareRules rules) {
-        return available.offsets() < rules.locks() && blockedUntilMs == Long.MAX_VALUE;
+        return rescan.isRunning() || (available.offsets() < rules.locks() && blockedUntilMs == Long.MAX_VALUE);
     }
 
     /** @param delayRoom how many more times of delayed records may be remembered */
     public void learn(Survey survey, long wallMs, int delayRoom) {
+        if (rescan.isRunning()) {
+            rescan.advance(survey).forEach(hidden -> vanished(hidden.first(), hidden.last()));
+            return;
+        }
         long delayedMax = (long) delayed.size() + delayRoom;
         for (Span<Long> records : survey.records()) {
             passOver(records.first());
@@ -208,6 +247,7 @@ public final class Ledger {
     public void logStarts(long offset) {
         available.removeBelow(offset);
         delayed.removeBelow(offset);
+        rescan.forgetBelow(offset);
         if (surveyed < offset) {
             blockedUntilMs = Long.MAX_VALUE;
             passOver(offset);
@@ -228,7 +268,7 @@ public final class Ledger {
     /** How many records may be acquired now, if there are so many. */
     public int room(ShareRules rules) {
         long taken = held.offsets() + settling.offsets() + letters.offsets();
-        return available.isEmpty() ? 0 : (int) Math.max(0, rules.locks() - taken);
+        return available.firstOr(Long.MAX_VALUE) >= rescan.position() ? 0 : (int) Math.max(0, rules.locks() - taken);
     }
 
     /**
@@ -238,7 +278,7 @@ public final class Ledger {
      */
     public @Nullable Span<Boolean> next(long from, int most, ShareRules rules) {
         @Nullable Span<Integer> span = available.from(from);
-        if (span == null) {
+        if (span == null || Math.max(from, span.first()) >= rescan.position()) {
             return null;
         }
         long first = Math.max(from, span.first());
@@ -253,7 +293,7 @@ public final class Ledger {
             left -= last - begins + 1;
             span = available.from(last + 1);
         }
-        return new Span<>(first, last, false);
+        return new Span<>(first, Math.min(last, rescan.position() - 1), false);
     }
 
     private static boolean isSuspect(int deliveries, ShareRules rules) {
@@ -264,7 +304,7 @@ public final class Ledger {
     public List<Span<Integer>> acquire(String member, long first, long last, int most, ShareRules rules, long nowMs) {
         List<Span<Integer>> acquired = new ArrayList<>(1);
         long left = most;
-        for (Span<Integer> span : available.within(first, last)) {
+        for (Span<Integer> span : available.within(first, Math.min(last, rescan.position() - 1))) {
             if (left == 0 || (span.first() > first && isSuspect(span.value(), rules))) {
                 break;
             }
@@ -289,6 +329,7 @@ public final class Ledger {
                 if (lock.value().member.equals(member) && lock.value().count == span.value()) {
                     held.remove(lock.first(), lock.last());
                     available.put(lock.first(), lock.last(), span.value() - 1);
+                    dropHidden(lock.first(), lock.last());
                 }
             }
         }
@@ -411,6 +452,7 @@ public final class Ledger {
         writtenStart = start();
         unwritten.removeBelow(writtenStart);
         heard.removeBelow(writtenStart);
+        rescan.forgetBelow(writtenStart);
         ShareState changes = new ShareState(stateEpoch, leaderEpoch, writtenStart, unwritten.all());
         unwritten.clear();
         return changes;
@@ -422,6 +464,7 @@ public final class Ledger {
             if (now.state() != State.DONE) {
                 settling.remove(span.first(), span.last());
                 (now.state() == State.AVAILABLE ? available : letters).put(span.first(), span.last(), now.count());
+                dropHidden(span.first(), span.last());
             }
         }
     }
