@@ -38,6 +38,7 @@ final class Chaos {
     private final @Nullable MovingDisks moving;
 
     private final @Nullable BadDisk badDisk;
+    private final QuorumDisks quorum;
 
     Chaos(
             World world,
@@ -54,8 +55,9 @@ final class Chaos {
         this.strikes = random;
         this.random = random.split();
         this.spared = spared;
+        this.quorum = new QuorumDisks(world, hosts);
         this.moving = disks.exchanges() > 0
-                ? new MovingDisks(world, swarm, hosts, random.split(), () -> damaged != null, this::count)
+                ? new MovingDisks(world, swarm, hosts, random.split(), quorum, this::count)
                 : null;
     }
 
@@ -71,9 +73,7 @@ final class Chaos {
 
     /** The raft of a controller did something. */
     void stepped(int host, RaftCore core) {
-        if (moving != null) {
-            moving.stepped(host, core);
-        }
+        quorum.stepped(host, core);
     }
 
     void begin() {
@@ -255,13 +255,16 @@ final class Chaos {
     }
 
     /**
-     * One controller's metadata is damaged while its process is down, and must not be served when
-     * it is back. Never two: a majority must know what was committed. Some seconds later somebody
-     * repairs it.
+     * One controller's metadata is damaged while its process is down. It must repair itself from the others; the only
+     * controller must refuse to start until the file is restored.
      */
     private void flipBit(SimHost victim) {
-        boolean whole = moving == null || moving.quorumIsWhole();
-        if (damaged != null || !whole || !victim.plan().controller()) {
+        if (damaged != null || !victim.plan().controller()) {
+            return;
+        }
+        if (quorum.isRedundant()) {
+            quorum.damage(victim, random).ifPresent(this::count);
+            victim.start();
             return;
         }
         victim.kill();

@@ -1,12 +1,10 @@
 package io.odradek.sim;
 
-import io.odradek.raft.core.RaftCore;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -17,7 +15,6 @@ final class MovingDisks {
     private static final long MS = 1_000_000;
 
     private final World world;
-    private final BooleanSupplier damaged;
     private final Consumer<String> count;
     private final List<SimHost> hosts;
     private final Copies copies;
@@ -27,7 +24,6 @@ final class MovingDisks {
     private boolean calm;
 
     /**
-     * @param damaged whether a controller's metadata is: then no other one is harmed
      * @param count told what was done
      */
     MovingDisks(
@@ -35,15 +31,14 @@ final class MovingDisks {
             ClusterSwarm swarm,
             List<SimHost> hosts,
             SplittableRandom random,
-            BooleanSupplier damaged,
+            QuorumDisks ofControllers,
             Consumer<String> count) {
         this.world = world;
-        this.damaged = damaged;
         this.count = count;
         this.hosts = hosts;
         this.copies = new Copies(world, hosts, swarm.syncFlush(), random.split());
         this.ofBrokers = new Exchanges(world, hosts, copies, swarm.syncFlush(), random.split());
-        this.ofControllers = new QuorumDisks(world, hosts, copies);
+        this.ofControllers = ofControllers;
         this.together = swarm.disks().ofControllers() > 0;
     }
 
@@ -58,15 +53,6 @@ final class MovingDisks {
         ofBrokers.settle();
     }
 
-    void stepped(int host, RaftCore core) {
-        ofControllers.stepped(host, core);
-    }
-
-    /** Whether every controller has on its disk what it ever had. */
-    boolean quorumIsWhole() {
-        return ofControllers.areWhole();
-    }
-
     /**
      * Takes a broker's disks; sometimes its controller's, too. Now and then all die with it, and
      * who is back first may be who has lost most.
@@ -78,8 +64,8 @@ final class MovingDisks {
             return;
         }
         count.accept(struck.get().what());
-        if (together && !damaged.getAsBoolean() && drawn.nextInt(3) == 0) {
-            ofControllers.strike(struck.get().host(), drawn).ifPresent(count);
+        if (together && drawn.nextInt(3) == 0) {
+            ofControllers.strike(struck.get().host(), copies, drawn).ifPresent(count);
         }
         if (allDie) {
             hosts.forEach(SimHost::kill);
@@ -88,9 +74,7 @@ final class MovingDisks {
 
     /** Takes a controller's disk; half the time while another one does not know the latest. */
     void strikeController(SplittableRandom drawn) {
-        if (damaged.getAsBoolean()) {
-            return;
-        }
+
         SimHost victim = hosts.get(drawn.nextInt(hosts.size()));
         Optional<SimHost> late = ofControllers.lagging(victim);
         if (drawn.nextBoolean() && late.isPresent() && ofControllers.areWhole()) {
@@ -98,7 +82,7 @@ final class MovingDisks {
             after(ms, () -> strikeBeside(late.get(), victim, drawn));
             keepDown(late.get(), ms);
         } else {
-            ofControllers.strike(victim, drawn).ifPresent(count);
+            ofControllers.strike(victim, copies, drawn).ifPresent(count);
         }
     }
 
@@ -107,7 +91,7 @@ final class MovingDisks {
      * what the cluster is.
      */
     private void strikeBeside(SimHost late, SimHost victim, SplittableRandom drawn) {
-        Optional<String> done = calm || damaged.getAsBoolean() ? Optional.empty() : ofControllers.strike(victim, drawn);
+        Optional<String> done = calm ? Optional.empty() : ofControllers.strike(victim, copies, drawn);
         if (done.isPresent()) {
             count.accept(done.get());
             for (SimHost host : hosts) {

@@ -2,13 +2,17 @@ package io.odradek.sim;
 
 import static java.util.Objects.requireNonNull;
 
+import io.odradek.log.io.SimDisk;
 import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.raft.core.RaftCore;
 import io.odradek.raft.core.Role;
 import io.odradek.sim.node.Drives;
+import io.odradek.sim.node.FileHarm;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.World;
+import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +21,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges the disks that controllers keep the metadata log on, or sets them back: one at a time,
+ * Exchanges, sets back or damages the disks that controllers keep the metadata log on: one at a time,
  * for what was committed must stay on a majority, and the next one only once the first has caught
  * up and has a vote again.
  */
@@ -27,7 +31,6 @@ final class QuorumDisks {
 
     private final World world;
     private final List<SimHost> voters;
-    private final Copies copies;
 
     /** Each controller's last life, also while it is down. */
     private final Map<Integer, RaftCore> cores = new HashMap<>();
@@ -36,10 +39,9 @@ final class QuorumDisks {
     private long wanted;
     private long committed;
 
-    QuorumDisks(World world, List<SimHost> hosts, Copies copies) {
+    QuorumDisks(World world, List<SimHost> hosts) {
         this.world = world;
         this.voters = hosts.stream().filter(host -> host.plan().controller()).toList();
-        this.copies = copies;
     }
 
     void stepped(int host, RaftCore core) {
@@ -93,8 +95,8 @@ final class QuorumDisks {
      *
      * @return what was done, if anything was
      */
-    Optional<String> strike(SimHost host, SplittableRandom drawn) {
-        if (voters.size() < 3 || !voters.contains(host) || !areWhole()) {
+    Optional<String> strike(SimHost host, Copies copies, SplittableRandom drawn) {
+        if (!isRedundant() || !voters.contains(host) || !areWhole()) {
             return Optional.empty();
         }
         Optional<String> done = Optional.empty();
@@ -109,15 +111,49 @@ final class QuorumDisks {
         if (done.isEmpty()) {
             return done;
         }
+        harmed(host);
+        world.note("controller %d: its disk is %s".formatted(host.id(), done.get()));
+        return Optional.of(
+                done.get().equals("exchanged") ? "controller's disk exchanged" : "controller's disk set back");
+    }
+
+    /** Damages one file of a controller's metadata log for good, if the quorum is whole; the process dies. */
+    Optional<String> damage(SimHost host, SplittableRandom drawn) {
+        if (!areWhole() || !mayBeExchanged(host)) {
+            return Optional.empty();
+        }
+        host.kill();
+        SimDisk disk = host.disk();
+        disk.crashAtOperation(-1);
+        disk.failAtOperation(-1);
+        disk.capacity(Long.MAX_VALUE);
+        List<Path> files = disk.files().stream()
+                .filter(file -> Drives.METADATA.equals(file.getParent()))
+                .sorted()
+                .toList();
+        List<FileHarm> harms = List.copyOf(EnumSet.complementOf(EnumSet.of(FileHarm.OLDER_COPY)));
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        Path file = files.get(drawn.nextInt(files.size()));
+        FileHarm harm = harms.get(drawn.nextInt(harms.size()));
+        world.note("controller %d: %s is %s".formatted(host.id(), file, harm));
+        harm.apply(host, file, disk, drawn);
+        harmed(host);
+        return Optional.of("controller's file damaged");
+    }
+
+    boolean isRedundant() {
+        return voters.size() >= 3;
+    }
+
+    private void harmed(SimHost host) {
         behind = host;
         wanted = committed;
         RaftCore last = cores.remove(host.id());
         if (last != null) {
             wanted = Math.max(wanted, last.log().lastIndex());
         }
-        world.note("controller %d: its disk is %s".formatted(host.id(), done.get()));
-        return Optional.of(
-                done.get().equals("exchanged") ? "controller's disk exchanged" : "controller's disk set back");
     }
 
     /**

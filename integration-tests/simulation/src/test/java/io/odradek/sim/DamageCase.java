@@ -1,10 +1,14 @@
 package io.odradek.sim;
 
 import io.odradek.log.io.SimDisk;
+import io.odradek.log.io.WholeFile;
 import io.odradek.sim.client.Address;
 import io.odradek.sim.node.Bugs;
+import io.odradek.sim.node.Drives;
 import io.odradek.sim.node.FileHarm;
 import io.odradek.sim.node.SimHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +58,15 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
         LOG_STARTS("log-start-offset-checkpoint", Place.LOG_DIRECTORY),
         CLEANER_OFFSETS("cleaner-offset-checkpoint", Place.LOG_DIRECTORY),
         SERVED_OFFSET(".served-offset", Place.LOG_DIRECTORY),
-        CLEAN_SHUTDOWN(".kafka_cleanshutdown", Place.LOG_DIRECTORY);
+        CLEAN_SHUTDOWN(".kafka_cleanshutdown", Place.LOG_DIRECTORY),
+        METADATA_HISTORY(".metadata-history", Place.LOG_DIRECTORY),
+        OLDEST_METADATA_SEGMENT(".raftlog", Place.FIRST),
+        LAST_METADATA_SEGMENT(".raftlog", Place.LAST),
+        METADATA_SNAPSHOT("-\\d{10}", Place.LAST),
+        METADATA_SNAPSHOT_VOTERS(".voters", Place.LAST),
+        METADATA_LOG_END("log-end", Place.LAST),
+        VOTE("quorum-state", Place.LAST),
+        VOTER_DIRECTORY_ID("directory-id", Place.LAST);
 
         private final String suffix;
         private final Place place;
@@ -64,14 +76,18 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
             this.place = place;
         }
 
+        boolean isOfController() {
+            return compareTo(OLDEST_METADATA_SEGMENT) >= 0;
+        }
+
         Optional<Path> find(SimDisk disk, Address at) {
-            Path directory = LOG_DIR.resolve(at.topic() + "-" + at.partition());
+            Path directory = isOfController() ? Drives.METADATA : LOG_DIR.resolve(at.topic() + "-" + at.partition());
             if (this == PARTITION_DIRECTORY) {
                 return Optional.of(directory);
             }
             List<Path> files = disk.files().stream()
                     .filter(file ->
-                            file.startsWith(directory) && file.toString().endsWith(suffix))
+                            file.startsWith(directory) && file.toString().matches(".*" + suffix.replace(".", "\\.")))
                     .sorted()
                     .toList();
             return switch (place) {
@@ -101,7 +117,17 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
     void run(long seed, Bugs bugs) {
         var cluster = new ScriptedCluster(
                 seed,
-                Map.of("log.scrub.interval.ms", "4000", "log.index.interval.bytes", "300", "log.roll.ms", "900"),
+                Map.of(
+                        "log.scrub.interval.ms",
+                        "4000",
+                        "log.index.interval.bytes",
+                        "300",
+                        "log.roll.ms",
+                        "900",
+                        "metadata.log.max.record.bytes.between.snapshots",
+                        "4096",
+                        "metadata.log.segment.bytes",
+                        "1024"),
                 bugs);
         cluster.createTopic(PLAIN.topic(), 1, 3, Map.of());
         cluster.createTopic(TRANSACTED.topic(), Transactions.PARTITIONS, 3, Map.of());
@@ -128,6 +154,7 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
         // Records that no checkpoint knows of.
         cluster.produce(PLAIN, 500);
         cluster.shutDown(shutdown);
+        boolean metadataLost = target.isOfController() && onlyHolders(cluster, victims);
         for (SimHost victim : victims) {
             Stream.of(PLAIN, TRANSACTED)
                     .flatMap(at -> target.find(victim.disk(), at).stream())
@@ -138,6 +165,9 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
         }
         cluster.run(3_000);
         cluster.hosts.forEach(SimHost::start);
+        if (metadataLost) {
+            giveUpMetadata(cluster, victims);
+        }
         cluster.produce(PLAIN, 200);
 
         // Until the scrubber has read every replica, and the preferred leaders are back.
@@ -152,6 +182,37 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
                 30_000,
                 () -> transactions.missing().isEmpty());
         transactions.check();
+    }
+
+    /** Whether a majority committed metadata that no other controller has, as when that one stopped first. */
+    private static boolean onlyHolders(ScriptedCluster cluster, List<SimHost> victims) {
+        return victims.size() == 2
+                && cluster.hosts.stream()
+                        .filter(host -> !victims.contains(host))
+                        .allMatch(intact -> victims.stream().anyMatch(victim -> lastEntry(victim) > lastEntry(intact)));
+    }
+
+    private static long lastEntry(SimHost host) {
+        try {
+            return WholeFile.read(host.disk(), Drives.METADATA.resolve("log-end"), 100)
+                    .orElseThrow()
+                    .getLong(Integer.BYTES);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The steps of "A damaged metadata log" in docs/operations.md, if no controller is elected. */
+    private static void giveUpMetadata(ScriptedCluster cluster, List<SimHost> victims) {
+        cluster.run(5_000);
+        if (cluster.hosts.stream().map(SimHost::controller).noneMatch(it -> it != null && it.active())) {
+            victims.forEach(SimHost::kill);
+            for (SimHost victim : victims) {
+                victim.drives().replace(List.of(Drives.METADATA), cluster.random);
+                victim.start();
+                cluster.run(3_000);
+            }
+        }
     }
 
     private List<SimHost> victims(ScriptedCluster cluster, Address at) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The matrix of {@link DamageCase}s. A build runs a sample; {@code -Ddamage.every=1} runs all of them, and {@code
- * -Ddamage.case=N} one.
+ * -Ddamage.case=N} one; {@code -Ddamage.only=REGEX} selects by name.
  */
 final class FileDamageTest {
     private static final long SEED = Long.getLong("odradek.firstSeed", 1);
@@ -22,6 +22,7 @@ final class FileDamageTest {
         Integer only = Integer.getInteger("damage.case");
         List<String> failures = IntStream.range(0, cases.size())
                 .filter(i -> only == null ? i % every == 0 : i == only)
+                .filter(i -> cases.get(i).toString().matches(".*(" + System.getProperty("damage.only", "") + ").*"))
                 .boxed()
                 .parallel()
                 .flatMap(i -> failure(i, cases.get(i)))

@@ -4,6 +4,7 @@ import io.odradek.raft.Entry;
 import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus.Voter;
+import io.odradek.raft.quorum.LogEnd;
 import io.odradek.raft.quorum.Quorums;
 import io.odradek.raft.quorum.VoterSet;
 import io.odradek.raft.quorum.VoterSetFormat;
@@ -64,6 +65,9 @@ final class CoreState {
 
     /** So far a leader said that entries are committed. Nobody can lead without them. */
     long toldCommitIndex;
+
+    /** See {@link RaftCore#replacesLog}. */
+    LogEnd lostLogEnd = LogEnd.EMPTY;
 
     /**
      * Somebody knows this voter of a static quorum by another directory: this one is new, and
@@ -172,7 +176,7 @@ final class CoreState {
      * still be needed for that (thesis §4.2.2).
      */
     boolean mayCampaign() {
-        if (disowned || log.lastIndex() < toldCommitIndex) {
+        if (disowned || log.lastIndex() < toldCommitIndex || !lostLogEnd.isReachedBy(log.lastTerm(), log.lastIndex())) {
             return false;
         }
         boolean uncertain = history.latestIndex() > commitIndex;
@@ -374,12 +378,14 @@ final class CoreState {
     /** Whether the candidate's log may have all that this node knows to be committed. */
     boolean mayHoldCommitted(RaftMessage.VoteRequest request) {
         return request.lastIndex() >= Math.max(toldCommitIndex, commitIndex)
-                && request.lastTerm() >= log.termAt(commitIndex);
+                && request.lastTerm() >= log.termAt(commitIndex)
+                && lostLogEnd.isReachedBy(request.lastTerm(), request.lastIndex());
     }
 
     boolean isUpToDate(RaftMessage.VoteRequest request) {
         return has(Flaw.VOTES_FOR_ANY_LOG)
                 || (request.lastIndex() >= toldCommitIndex
+                        && lostLogEnd.isReachedBy(request.lastTerm(), request.lastIndex())
                         && Quorums.upToDate(request.lastTerm(), request.lastIndex(), log.lastTerm(), log.lastIndex()));
     }
 }

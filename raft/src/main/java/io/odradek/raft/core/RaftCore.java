@@ -11,6 +11,7 @@ import io.odradek.raft.RaftMessage.TimeoutNow;
 import io.odradek.raft.RaftMessage.VoteRequest;
 import io.odradek.raft.RaftMessage.VoteResponse;
 import io.odradek.raft.VoterChange;
+import io.odradek.raft.quorum.LogEnd;
 import io.odradek.raft.quorum.VoterSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,19 @@ public final class RaftCore {
         this.reads = new Reads(state, replication);
         state.beginStep(nowNanos, output -> {});
         election.start();
+    }
+
+    /**
+     * Call before the first step if the log replaces one that was lost. The node then votes as if it still had that log, and does
+     * not campaign until its own is as up to date.
+     */
+    public void replacesLog(LogEnd lost) {
+        state.lostLogEnd = lost;
+    }
+
+    /** Where the lost log ended; {@link LogEnd#EMPTY} if this node started with a complete one. */
+    public LogEnd lostLogEnd() {
+        return state.lostLogEnd;
     }
 
     public void step(Input input, long nowNanos, Output.Sink outputs) {

@@ -2,7 +2,6 @@ package io.odradek.raft.runtime;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
-import io.odradek.raft.Entry;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftMessage;
@@ -109,6 +108,7 @@ public final class RaftNode implements Raft {
                 ground.transport().bootstrap(),
                 trace.flaws(),
                 shard.nanoTime());
+        core.replacesLog(store.lostLogEnd());
         this.lane = new StoreLane(
                 store,
                 shard,
@@ -135,46 +135,8 @@ public final class RaftNode implements Raft {
     /** The same, watched. */
     public static RaftNode open(RaftConfig config, StateMachine machine, Ground ground, NodeTrace trace)
             throws IOException {
-        RaftConfig named = named(config, ground);
-        RaftLog log = new RaftLog(0, 0, config.limits().cacheBytes());
-        Recovery recovery = new Recovery(config, log);
-        RaftStore store = RaftStore.open(
-                ground.disk(), config.directory(), config.limits().segmentBytes(), recovery);
-        VoterHistory voters = recovery.voters(store);
-        inspect(store, log.lastIndex(), machine);
-        LOG.info(
-                "Raft node {} recovered term {}, snapshot {} and log {} to {} from {}",
-                config.nodeId(),
-                store.recoveredTerm(),
-                store.snapshotIndex(),
-                log.firstIndex(),
-                log.lastIndex(),
-                config.directory());
-        return new RaftNode(named, machine, ground, trace, store, log, voters);
-    }
-
-    private static void inspect(RaftStore store, long lastIndex, StateMachine machine) throws IOException {
-        long index = store.snapshotIndex();
-        boolean more = index == 0 || machine.inspect(index, store.readSnapshot(), true);
-        while (more && index < lastIndex) {
-            index++;
-            Entry entry = store.read(index, index, 1).getFirst();
-            more = entry.kind() != Entry.Kind.COMMAND || machine.inspect(index, entry.payload(), false);
-        }
-    }
-
-    /** The directory of a configured voter names itself, unless it is told its id. */
-    private static RaftConfig named(RaftConfig config, Ground ground) throws IOException {
-        boolean nameless = config.directoryId().equals(RaftStatus.Voter.NO_DIRECTORY);
-        return nameless
-                ? config.withDirectoryId(
-                        RaftStore.directoryId(ground.disk(), config.directory(), () -> draw(ground.random())))
-                : config;
-    }
-
-    /** A random id of the usual kind (RFC 9562, version 4). */
-    private static UUID draw(RandomGenerator random) {
-        return new UUID((random.nextLong() & ~0xf000L) | 0x4000L, (random.nextLong() & ~(3L << 62)) | (1L << 63));
+        RecoveredStore found = RecoveredStore.open(config, machine, ground);
+        return new RaftNode(found.config(), machine, ground, trace, found.store(), found.log(), found.voters());
     }
 
     /** Restores the state machine from its snapshot, replays, and takes part. */

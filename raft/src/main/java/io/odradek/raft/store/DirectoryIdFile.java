@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 final class DirectoryIdFile {
 
-    private static final String NAME = "directory-id";
+    static final String NAME = "directory-id";
     private static final Pattern SHAPE = Pattern.compile("(version=1\ndirectoryId=([0-9a-f-]{36})\n)crc32c=(\\d+)\n");
     private static final int BYTES_MAX = 200;
 

@@ -2,6 +2,7 @@ package io.odradek.raft.store;
 
 import io.odradek.log.io.Disk;
 import io.odradek.raft.Entry;
+import io.odradek.raft.quorum.LogEnd;
 import io.odradek.raft.quorum.VoterSet;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,14 +22,18 @@ import org.jspecify.annotations.Nullable;
 public final class RaftStore {
 
     private final SegmentedLog log;
+    private final LogEndFile logEnd;
     private final VoteFile vote;
     private final VoteFile.Vote recoveredVote;
     private final SnapshotFiles snapshots;
     private final VoterSet recoveredVoters;
     private final VoterSet recoveredFixedVoters;
+    private int lastTerm;
 
     private RaftStore(
             SegmentedLog log,
+            LogEndFile logEnd,
+            int lastTerm,
             VoteFile vote,
             VoteFile.Vote recoveredVote,
             SnapshotFiles snapshots,
@@ -37,6 +42,8 @@ public final class RaftStore {
         this.recoveredVoters = recoveredVoters;
         this.recoveredFixedVoters = recoveredFixedVoters;
         this.log = log;
+        this.logEnd = logEnd;
+        this.lastTerm = lastTerm;
         this.vote = vote;
         this.recoveredVote = recoveredVote;
         this.snapshots = snapshots;
@@ -59,26 +66,59 @@ public final class RaftStore {
         VoterSet fixed = snapshots.fixed();
         TermAt termAtEnd = new TermAt(end.index(), visitor);
         SegmentedLog log = SegmentedLog.recover(disk, directory, segmentBytes, end.index(), end.term(), termAtEnd);
-        if (log.firstIndex() > end.index() + 1) {
-            throw new CorruptStoreException(
-                    directory.resolve(end.fileName()),
-                    0,
-                    "the log begins with entry %d, but the newest snapshot ends at %d"
-                            .formatted(log.firstIndex(), end.index()));
+        LogEndFile.Content acknowledged = LogEndFile.read(disk, directory).orElse(LogEndFile.Content.UNKNOWN);
+        try {
+            checkComplete(directory, log, termAtEnd.last, end, acknowledged);
+            checkVote(
+                    directory,
+                    recoveredVote,
+                    Math.max(termAtEnd.last, acknowledged.end().term()));
+        } catch (CorruptStoreException e) {
+            log.close();
+            throw e;
         }
+        if (!acknowledged.lost()) {
+            StoreQuarantine.purge(disk, directory);
+        }
+        LogEndFile logEnd = LogEndFile.open(disk, directory, acknowledged);
+        var store = new RaftStore(log, logEnd, termAtEnd.last, vote, recoveredVote, snapshots, voters, fixed);
         if (termAtEnd.found != end.term()) {
             // The node stopped after it had received a snapshot, before it had made room for it.
-            log.reset(end.index(), end.term());
+            store.resetLog(end.index(), end.term());
             visitor.begin(end.index(), end.term());
+        } else {
+            logEnd.update(new LogEnd(termAtEnd.last, log.lastIndex()));
         }
-        if (termAtEnd.last > recoveredVote.term()) {
+        disk.syncDirectory(directory);
+        return store;
+    }
+
+    private static void checkComplete(
+            Path directory, SegmentedLog log, int lastTerm, SnapshotId snapshot, LogEndFile.Content acknowledged)
+            throws CorruptStoreException {
+        if (log.firstIndex() > snapshot.index() + 1) {
             throw new CorruptStoreException(
-                    directory.resolve("quorum-state"),
+                    directory.resolve(snapshot.fileName()),
+                    0,
+                    "the log begins with entry %d, but the newest snapshot ends at %d"
+                            .formatted(log.firstIndex(), snapshot.index()));
+        }
+        LogEnd end = acknowledged.end();
+        if (!acknowledged.lost()
+                && !end.isReachedBy(lastTerm, log.lastIndex())
+                && !end.isReachedBy(snapshot.term(), snapshot.index())) {
+            throw new CorruptStoreException(directory, log.lastIndex(), end.index());
+        }
+    }
+
+    private static void checkVote(Path directory, VoteFile.Vote vote, int lastTerm) throws CorruptStoreException {
+        if (lastTerm > vote.term()) {
+            throw new CorruptStoreException(
+                    directory.resolve(VoteFile.NAME),
                     0,
                     "it knows of term %d, but the log of term %d; it is missing or was put back"
-                            .formatted(recoveredVote.term(), termAtEnd.last));
+                            .formatted(vote.term(), lastTerm));
         }
-        return new RaftStore(log, vote, recoveredVote, snapshots, voters, fixed);
     }
 
     /**
@@ -167,6 +207,11 @@ public final class RaftStore {
         return snapshots.newest().term();
     }
 
+    /** Where this node's log ended before it was {@link StoreQuarantine quarantined}; {@link LogEnd#EMPTY} if it is complete. */
+    public LogEnd lostLogEnd() {
+        return logEnd.lostEnd();
+    }
+
     public long firstIndex() {
         return log.firstIndex();
     }
@@ -180,17 +225,26 @@ public final class RaftStore {
      */
     public void append(List<Entry> entries, int previousTerm) throws IOException {
         log.append(entries, previousTerm);
+        lastTerm = entries.getLast().term();
     }
 
     public void sync() throws IOException {
         log.sync();
+        logEnd.update(new LogEnd(lastTerm, log.lastIndex()));
     }
 
     public void truncateFrom(long index) throws IOException {
+        lastTerm = log.termBefore(index);
+        // Lowered first, or a crash in between would look like lost entries.
+        if (index <= logEnd.end().index() && logEnd.lostEnd().equals(LogEnd.EMPTY)) {
+            logEnd.update(new LogEnd(lastTerm, index - 1));
+        }
         log.truncateFrom(index);
     }
 
     public void resetLog(long index, int term) throws IOException {
+        lastTerm = term;
+        logEnd.update(new LogEnd(term, index));
         log.reset(index, term);
     }
 
@@ -254,6 +308,7 @@ public final class RaftStore {
 
     public void close() throws IOException {
         snapshots.close();
+        logEnd.close();
         log.close();
     }
 }

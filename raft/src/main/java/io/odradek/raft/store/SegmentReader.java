@@ -52,7 +52,7 @@ final class SegmentReader {
         try {
             return EntryFormat.read(buffer);
         } catch (IllegalArgumentException e) {
-            throw new CorruptStoreException(path, at, "an entry is of a kind that this version does not know");
+            throw new CorruptStoreException(path, at, "an entry is of a kind that this version does not know", true);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Locale;
  */
 final class SegmentedLog {
 
-    private static final String SUFFIX = ".raftlog";
+    static final String SUFFIX = ".raftlog";
 
     private final Disk disk;
     private final Path directory;
@@ -42,8 +42,13 @@ final class SegmentedLog {
         List<Path> files = disk.list(directory).stream()
                 .filter(path -> name(path).endsWith(SUFFIX))
                 .toList();
-        for (int i = 0; i < files.size(); i++) {
-            log.recoverOne(files.get(i), i == files.size() - 1, visitor);
+        try {
+            for (int i = 0; i < files.size(); i++) {
+                log.recoverOne(files.get(i), i == files.size() - 1, visitor);
+            }
+        } catch (CorruptStoreException e) {
+            log.close();
+            throw e;
         }
         if (log.segments.isEmpty()) {
             log.create(startIndex + 1, startTerm);
@@ -107,6 +112,13 @@ final class SegmentedLog {
 
     long lastIndex() {
         return newest().lastIndex();
+    }
+
+    /** The term of the entry before {@code index}, which must be in the log. */
+    int termBefore(long index) throws IOException {
+        return index <= firstIndex()
+                ? segments.getFirst().previousTerm()
+                : read(index - 1, index - 1, 1).getFirst().term();
     }
 
     /** Writes; durable after {@link #sync}. */

@@ -27,7 +27,7 @@ final class SnapshotFiles {
 
     private static final Pattern NAME = Pattern.compile("snapshot-(\\d{20})-(\\d{10})");
     private static final int CRC_BYTES = 4;
-    private static final String FIXED_SUFFIX = ".voters";
+    static final String FIXED_SUFFIX = ".voters";
     private static final int FIXED_BYTES_MAX = 1 << 20;
 
     private final Disk disk;

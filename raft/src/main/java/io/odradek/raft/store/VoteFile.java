@@ -23,6 +23,7 @@ final class VoteFile {
         static final Vote NONE = new Vote(0, -1, Voter.NO_DIRECTORY);
     }
 
+    static final String NAME = "quorum-state";
     private static final Pattern SHAPE = Pattern.compile(
             "(version=[12]\nterm=(\\d+)\nvotedFor=(-?\\d+)\n(?:votedDirectory=([0-9a-f-]{36})\n)?)crc32c=(\\d+)\n");
     private static final int BYTES_MAX = 200;
@@ -32,7 +33,7 @@ final class VoteFile {
 
     VoteFile(Disk disk, Path directory) {
         this.disk = disk;
-        this.path = directory.resolve("quorum-state");
+        this.path = directory.resolve(NAME);
     }
 
     boolean exists() throws IOException {

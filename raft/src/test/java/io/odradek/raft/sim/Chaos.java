@@ -130,7 +130,7 @@ final class Chaos {
                 yield "voter change";
             }
             case 10 -> loseDisk(victim);
-            case 11 -> flipBit(victim);
+            case 11 -> swarm.dynamic() ? flipBit(victim) : loseFile(victim);
             case 12 -> setBack(victim);
             default -> "nothing";
         };
@@ -158,6 +158,16 @@ final class Chaos {
         }
         victim.replaceDisk();
         return "disk lost";
+    }
+
+    /** No operator helps: the node must copy the leader's log. */
+    private String loseFile(SimNode victim) {
+        if (!victim.isUp() || !simulation.custody().mayDamage(victim)) {
+            return "nothing";
+        }
+        simulation.custody().damaged(victim);
+        victim.loseFile();
+        return "file lost";
     }
 
     private String setBack(SimNode victim) {

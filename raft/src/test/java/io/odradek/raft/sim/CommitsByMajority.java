@@ -62,6 +62,8 @@ final class CommitsByMajority implements Checker {
 
     private static boolean holds(RaftCore core, long index, int term) {
         boolean entry = core.durableIndex() >= index && core.log().matches(index, term);
-        return entry || core.snapshotIndex() >= index;
+        // Acknowledged before the log was lost: the node still votes as if it had the entry.
+        boolean lost = core.lostLogEnd().term() == term && core.lostLogEnd().index() >= index;
+        return entry || lost || core.snapshotIndex() >= index;
     }
 }

@@ -111,6 +111,15 @@ final class Custody implements Checker {
                 : core.votersAt(certain).byId(voter).stream().anyMatch(v -> !Voter.standsForAny(v.directoryId()));
     }
 
+    /** Whether a majority of the voters stays intact without it. */
+    boolean mayDamage(SimNode victim) {
+        return simulation.initialVoters().size() >= 3 && isWhole() && !isBehind() && mayExchange(victim);
+    }
+
+    void damaged(SimNode victim) {
+        behind.put(victim.id, commitIndex);
+    }
+
     void exchanged(SimNode victim) {
         RaftCore core = cores.remove(victim.id);
         if (core != null) {

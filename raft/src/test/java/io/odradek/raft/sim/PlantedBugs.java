@@ -126,7 +126,8 @@ final class PlantedBugs {
 
         @Override
         public DiskFile open(Path path, Mode mode) throws IOException {
-            DiskFile file = super.open(path, mode);
+            // With a log-end file, the node would notice what it has lost.
+            DiskFile file = super.open(path.endsWith("log-end") ? path.resolveSibling("unused") : path, mode);
             // The head of a log file is honest, so that not every run ends in a damaged file.
             return path.toString().endsWith(".raftlog") ? new LyingFile(file) : file;
         }

@@ -139,7 +139,7 @@ final class SimNode {
             if (!disk.exists(config.directory())) {
                 return;
             }
-            for (Path path : disk.list(config.directory())) {
+            for (Path path : storeFiles()) {
                 try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
                     ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
                     while (bytes.hasRemaining() && file.read(bytes, bytes.position()) > 0) {}
@@ -168,7 +168,7 @@ final class SimNode {
         try {
             List<Path> files = new ArrayList<>();
             List<Path> logs = new ArrayList<>();
-            for (Path path : disk.list(config.directory())) {
+            for (Path path : storeFiles()) {
                 String name = String.valueOf(path.getFileName());
                 (name.endsWith(".raftlog") ? logs : files).add(path);
             }
@@ -190,6 +190,34 @@ final class SimNode {
             crashIfDiskIsDown();
             return false;
         }
+    }
+
+    /** Cuts the power, and then deletes or shortens one of the store's files. */
+    void loseFile() {
+        crash(true);
+        disk.crashAtOperation(-1);
+        disk.failAtOperation(-1);
+        List<Path> files = storeFiles();
+        Path victim = files.get(random.nextInt(files.size()));
+        try {
+            try (DiskFile file = disk.open(victim, Disk.Mode.READ_WRITE)) {
+                file.truncate(random.nextLong(file.size() + 1));
+                file.sync();
+            }
+            if (random.nextBoolean()) {
+                disk.delete(victim);
+                disk.syncDirectory(config.directory());
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private List<Path> storeFiles() {
+        return disk.files().stream()
+                .filter(path -> config.directory().equals(path.getParent()))
+                .sorted()
+                .toList();
     }
 
     boolean isDamaged() {

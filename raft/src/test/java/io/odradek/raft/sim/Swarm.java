@@ -27,7 +27,7 @@ public record Swarm(
         RaftConfig.Snapshots snapshots) {
 
     /**
-     * How often what goes wrong, relative to each other. Voter changes and bit flips need voters
+     * How often what goes wrong, relative to each other. Voter changes need voters
      * that come and go.
      *
      * @param diskCrashes the power fails in the middle of an operation on the disk
@@ -39,7 +39,7 @@ public record Swarm(
      * @param diskLosses a node comes back with an empty disk: as somebody else where voters come
      *     and go, under its old number where they are configured
      * @param setBacks a node comes back with an earlier copy of its disk
-     * @param bitFlips a bit of what was durable turns over
+     * @param bitFlips a durable bit flips; in a static quorum, a file is deleted or shortened
      * @param voteCrashes of the votes given, which part is followed by a crash at once; not
      *     relative
      */
@@ -114,7 +114,7 @@ public record Swarm(
                 dynamic ? pick(random, 1, 3, 8) : 0,
                 pick(random, 0, 0, 0.5, 1.5),
                 pick(random, 0, 0, 4),
-                dynamic ? pick(random, 0, 0, 1) : 0,
+                pick(random, 0, 0, 1),
                 pick(random, 0, 0, 0.1));
     }
 

@@ -16,6 +16,7 @@ import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
 import io.odradek.raft.Entry;
 import io.odradek.raft.RaftStatus.Voter;
+import io.odradek.raft.quorum.LogEnd;
 import io.odradek.raft.quorum.VoterSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -485,5 +486,66 @@ final class RaftStoreTest {
         Path file = DIRECTORY.resolve("snapshot-%020d-%010d".formatted(5, 1));
         disk.flipBit(file, (disk.open(file, Disk.Mode.READ).size() - 6) * 8);
         assertThrows(CorruptStoreException.class, () -> store.readSnapshotPiece(5, 1, 0, 10));
+    }
+
+    @Test
+    void aLogThatLostFsyncedEntriesIsRefusedUntilTheOperatorGivesThemUp() throws IOException {
+        shortenedLog(disk);
+        String message = String.valueOf(
+                assertThrows(CorruptStoreException.class, this::open).getMessage());
+        assertTrue(message.contains("ends at entry 39, but was fsynced up to entry 40"), message);
+        assertTrue(message.contains("delete /data/raft/log-end"), message);
+        disk.delete(DIRECTORY.resolve("log-end"));
+        open();
+        assertEquals(39, found.lastIndex());
+    }
+
+    @Test
+    void theLostEndSurvivesACrashAtAnyPointOfTheQuarantine() throws IOException {
+        boolean crashed = true;
+        for (int operation = 1; crashed; operation++) {
+            SimDisk unlucky = new SimDisk(new SplittableRandom(operation));
+            shortenedLog(unlucky);
+            unlucky.crashAtOperation(unlucky.operations() + operation);
+            try {
+                openOrQuarantine(unlucky);
+                crashed = false;
+            } catch (SimulatedCrash e) {
+                unlucky.crash();
+            }
+            unlucky.crashAtOperation(-1);
+            RaftStore store = openOrQuarantine(unlucky);
+            assertEquals(new LogEnd(1, 40), store.lostLogEnd());
+            assertEquals(2, store.recoveredVote());
+            append(store, found.lastIndex() + 1, 40, 1);
+            store.sync();
+            assertEquals(LogEnd.EMPTY, openOrQuarantine(unlucky).lostLogEnd());
+            assertFalse(unlucky.exists(DIRECTORY.resolve("quarantine")));
+        }
+    }
+
+    private RaftStore openOrQuarantine(SimDisk on) throws IOException {
+        try {
+            return RaftStore.open(on, DIRECTORY, SEGMENT_BYTES, found);
+        } catch (CorruptStoreException e) {
+            assertTrue(StoreQuarantine.apply(on, DIRECTORY, e, true));
+            return RaftStore.open(on, DIRECTORY, SEGMENT_BYTES, found);
+        }
+    }
+
+    private void shortenedLog(SimDisk on) throws IOException {
+        RaftStore store = RaftStore.open(on, DIRECTORY, SEGMENT_BYTES, found);
+        store.saveVote(1, 2, NO_DIRECTORY);
+        append(store, 1, 40, 1);
+        store.sync();
+        store.close();
+        Path newest = on.list(DIRECTORY).stream()
+                .filter(p -> p.toString().endsWith(".raftlog"))
+                .toList()
+                .getLast();
+        try (DiskFile log = on.open(newest, Disk.Mode.READ_WRITE)) {
+            log.truncate(log.size() - 2);
+            log.sync();
+        }
     }
 }

@@ -38,7 +38,9 @@ public enum FileHarm {
             if (this == DELETED) {
                 replace(disk, path, null);
             }
-            host.lostFile();
+            if (!path.startsWith(Drives.METADATA)) {
+                host.lostFile();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
