@@ -20,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes log directories out of brokers: empty ones are in their place, or older copies, or nothing.
  *
- * <p>No record that was acknowledged may be lost by that, for what was taken out lies on a shelf
- * until every partition is led without it; else it is put back. It is destroyed instead where the
- * controllers can know that other replicas have everything. There is one shelf: as long as it
- * is not empty no other disk is touched. Nor is anything put back that would cost records which
- * only the disk in its place has.
+ * <p>What was taken out lies on a shelf, and no other disk is touched meanwhile. It never returns while a partition that has
+ * another eligible replica lacks a leader: the cluster must recover those without it. So it returns only as the last copy of a
+ * partition, or as a further fault. Nothing is put back that would cost records which only the disk in its place has.
  */
 final class Exchanges {
     private static final long MS = 1_000_000;
@@ -189,7 +187,7 @@ final class Exchanges {
         boolean old = random.nextBoolean();
         if (!old && isNeedless(it)) {
             discard(it);
-        } else if (old && mayBePutBack(it, true)) {
+        } else if (old && othersHaveRecovered(it) && mayBePutBack(it, true)) {
             putBack(it);
         }
     }
@@ -210,7 +208,7 @@ final class Exchanges {
             // Not in its way.
         } else if (it.host.isUp() && isNeedless(it)) {
             discard(it);
-        } else if ((looks >= LOOKS_IN_CALM || !it.replaced) && mayBePutBack(it, true)) {
+        } else if ((looks >= LOOKS_IN_CALM || !it.replaced) && othersHaveRecovered(it) && mayBePutBack(it, true)) {
             putBack(it);
         }
         after(LOOK_MS, () -> settle(next));
@@ -229,6 +227,16 @@ final class Exchanges {
                 && metadata().stream()
                         .flatMap(Exchanges::partitions)
                         .allMatch(p -> p.leader() != PartitionImage.NO_LEADER);
+    }
+
+    /** Whether every partition has a leader, except those of which only the shelf's host is known to have all records. */
+    private boolean othersHaveRecovered(Out it) {
+        return metadata()
+                .filter(image -> partitions(image)
+                        .filter(p -> p.leader() == PartitionImage.NO_LEADER)
+                        .map(p -> p.eligibleLeaderReplicas().isEmpty() ? p.lastKnownElr() : p.eligibleLeaderReplicas())
+                        .allMatch(holders -> holders.stream().allMatch(id -> id == it.host.id())))
+                .isPresent();
     }
 
     private static boolean serves(SimHost host, ClusterImage image) {
