@@ -18,12 +18,17 @@ final class Liveness {
     static List<String> violations(List<FaultRecord> faults, Silences silences) {
         var found = new ArrayList<String>();
         for (FaultRecord fault : faults) {
+            long outageMs =
+                    silences.longestMs(fault.beganNanos(), fault.beganNanos() + TimeUnit.MILLISECONDS.toNanos(HOLD_MS));
             long gapMs = silences.longestMs(
                     fault.beganNanos() + TimeUnit.MILLISECONDS.toNanos(RECOVERY_MS),
                     fault.beganNanos() + TimeUnit.MILLISECONDS.toNanos(HOLD_MS));
             if (gapMs > GAP_MS_MAX) {
                 found.add("%s (%s): after the first %d s, a partition still accepted no write for %d ms"
                         .formatted(fault.kind().title(), fault.target(), RECOVERY_MS / 1000, gapMs));
+            } else if (outageMs > RECOVERY_MS) {
+                found.add("%s (%s): a partition accepted no write for %d ms"
+                        .formatted(fault.kind().title(), fault.target(), outageMs));
             }
         }
         return found;
