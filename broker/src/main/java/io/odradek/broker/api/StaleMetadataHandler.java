@@ -37,6 +37,7 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, Bool
 
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
+        boolean wasCurrent = current.getAsBoolean();
         behind.handle(context, request, new ResponderInFront() {
             @Override
             public Responder behind() {
@@ -45,7 +46,7 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, Bool
 
             @Override
             public void reply(Response response) {
-                responder.reply(current.getAsBoolean() ? response : withoutDenials(response));
+                responder.reply(wasCurrent && current.getAsBoolean() ? response : withoutDenials(response));
             }
 
             @Override

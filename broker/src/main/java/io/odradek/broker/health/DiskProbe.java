@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -34,6 +36,10 @@ public final class DiskProbe {
     private final Shard control;
     private final Executor io;
     private final Map<Path, Result> results = new HashMap<>();
+
+    /** Directories whose last probe failed. Used by the one probe in flight. */
+    private final Set<Path> failing = new HashSet<>();
+
     private boolean inFlight;
     private long sinceNanos;
 
@@ -84,12 +90,19 @@ public final class DiskProbe {
         try (DiskFile file = disk.open(directory.resolve(FILE), Disk.Mode.CREATE)) {
             file.write(ByteBuffer.allocate(1), 0);
             file.sync();
+            failing.remove(directory);
             return disk.usableBytes(directory) < SparingDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES;
         } catch (DiskFullException e) {
             return true;
         } catch (IOException e) {
             // Whether a directory has failed is decided by the I/O on its logs.
-            LOG.debug("Failed to probe {}", directory, e);
+            if (failing.add(directory)) {
+                LOG.warn(
+                        "Failed to write {} in {}; a slow disk there goes unnoticed until that succeeds: {}",
+                        FILE,
+                        directory,
+                        e.getMessage());
+            }
             return false;
         }
     }

@@ -156,7 +156,12 @@ public final class LogStore {
     }
 
     private void open(
-            PartitionKey key, String topic, LogConfig config, Opening asked, boolean anew, Consumer<OpenedLog> done) {
+            PartitionKey key,
+            String topic,
+            LogConfig config,
+            Opening asked,
+            boolean replace,
+            Consumer<OpenedLog> done) {
         Partition at = new Partition(topic, key.partition());
         progress.begun();
         turns.inOrder(at, () -> {
@@ -173,7 +178,7 @@ public final class LogStore {
             switch (homes.find(at, asked.assigned, asked.fresh)) {
                 case Homes.Home.In(LogDirectory home) -> {
                     reports.isIn(key, home.id(), asked.assigned);
-                    open(home, at, key.topicId(), config, anew, asked.fresh && !anew, done);
+                    open(home, at, key.topicId(), config, replace, asked.fresh && !replace, done);
                 }
                 case Homes.Home.Offline(UUID id) -> {
                     reports.isIn(key, id, asked.assigned);
@@ -197,7 +202,7 @@ public final class LogStore {
             Partition at,
             UUID topicId,
             LogConfig config,
-            boolean anew,
+            boolean replace,
             boolean fresh,
             Consumer<OpenedLog> done) {
         @Nullable OpenedLog ready = recovered.take(at, topicId);
@@ -213,25 +218,35 @@ public final class LogStore {
             control.execute(() -> openDone(at));
         };
         openings.execute(() -> {
-            @Nullable LogException stuck = anew ? partitions.quarantine(directory, at) : null;
+            @Nullable LogException stuck = replace ? partitions.quarantine(directory, at) : null;
             if (stuck != null) {
                 end.accept(new OpenedLog.Failed(stuck));
             } else if (partitions.holds(directory, at, topicId)) {
                 end.accept(partitions.open(directory, at, topicId, config, info, watermark));
             } else {
-                boolean lost = anew || (!fresh && info.expected());
+                boolean lost = replace || (!fresh && info.expected());
                 OpenInfo empty = lost ? OpenInfo.lost(info.durableOffset()) : OpenInfo.UNKNOWN;
-                control.execute(() -> create(directory, at, topicId, config, empty, result -> {
-                    if (result instanceof OpenedLog.Ready created) {
-                        if (!fresh) {
-                            created.log().integrity().unverified();
-                        }
-                        control.execute(() -> checkpoints.created(directory, at));
-                    }
-                    end.accept(result);
-                }));
+                control.execute(() -> create(
+                        directory,
+                        at,
+                        topicId,
+                        config,
+                        empty,
+                        afterCreation(directory, at, fresh).andThen(end)));
             }
         });
+    }
+
+    /** @param fresh no earlier process can have had the log, so it is complete although it is empty */
+    private Consumer<OpenedLog> afterCreation(LogDirectory directory, Partition at, boolean fresh) {
+        return result -> {
+            if (result instanceof OpenedLog.Ready created) {
+                if (!fresh) {
+                    created.log().integrity().unverified();
+                }
+                control.execute(() -> checkpoints.created(directory, at));
+            }
+        };
     }
 
     /** Begins a log, of which nothing may be known from another partition of its name. */
