@@ -133,6 +133,37 @@ final class Deliveries {
         return !bringing && writer.isWritten(confirmation) && ledger.room(rules) > 0;
     }
 
+    long deliverableRecords(ShareRules rules) {
+        return canDeliver(rules) ? ledger.availableRecords() : 0;
+    }
+
+    /** The size of the batches with deliverable records, counted up to about {@code minBytes}. */
+    int availableBytes(int minBytes, ShareRules rules) {
+        if (!canDeliver(rules)) {
+            return 0;
+        }
+        if (ledger.availableRecords() >= rules.locks()) {
+            return MinBytesWait.ENOUGH; // No more is read ahead.
+        }
+        int bytes = 0;
+        long from = 0;
+        for (int slices = 0; slices < SLICES_MAX && bytes < minBytes; slices++) {
+            @Nullable Span<Boolean> next = ledger.next(from, rules.locks(), rules);
+            @Nullable PartitionRead read = next == null ? null : read(next, minBytes - bytes, true);
+            if (read == null) {
+                return bytes;
+            }
+            @Nullable LogSlice slice = read.slice();
+            if (slice == null) {
+                break; // An error, or deleted records: acquiring deals with both.
+            }
+            bytes += Math.min(slice.sizeInBytes(), minBytes - bytes);
+            from = slice.nextOffset();
+            Slices.close(slice);
+        }
+        return MinBytesWait.ENOUGH;
+    }
+
     boolean isAtRest() {
         return ledger.isAtRest() && writer.isAtRest();
     }

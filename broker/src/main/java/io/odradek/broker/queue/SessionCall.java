@@ -46,6 +46,7 @@ final class SessionCall {
     private final Map<PartitionKey, ErrorCode> acknowledged = new LinkedHashMap<>();
     private final Map<PartitionKey, Taken> taken = new LinkedHashMap<>();
     private Want left;
+    private @Nullable MinBytesWait minBytes;
     private Shard.@Nullable Timer timer;
 
     /** The acknowledgements that are not kept yet, the fetch, and the checks of what it found. */
@@ -67,8 +68,18 @@ final class SessionCall {
 
     void begin() {
         call.acknowledgements().forEach(this::acknowledge);
-        if (left.isMet() || call.epoch() == ShareCall.CLOSE) {
+        if (!call.fetches()) {
             oneLess();
+        } else if (call.minBytes() > 1 && !hurried) {
+            timer = tools.after(call.waitMs(), this::hurry);
+            minBytes = new MinBytesWait(
+                    tools.shard(),
+                    queues,
+                    session,
+                    call,
+                    partition -> refusal(partition) == ErrorCode.NONE,
+                    this::endMinBytesWait);
+            minBytes.measure();
         } else {
             round();
         }
@@ -113,6 +124,9 @@ final class SessionCall {
     /** A partition may have records; returns whether they are taken now. */
     boolean wake() {
         stirred = true;
+        if (minBytes != null) {
+            minBytes.measure();
+        }
         if (!parked || !call.connected().getAsBoolean()) {
             return false;
         }
@@ -124,6 +138,21 @@ final class SessionCall {
     void hurry() {
         hurried = true;
         if (parked) {
+            fetched();
+        } else {
+            endMinBytesWait();
+        }
+    }
+
+    private void endMinBytesWait() {
+        if (minBytes == null) {
+            return;
+        }
+        minBytes.end();
+        minBytes = null;
+        if (call.connected().getAsBoolean()) {
+            round();
+        } else {
             fetched();
         }
     }

@@ -40,20 +40,28 @@ final class ShardQueues {
                 passOn(group, partition);
                 continue;
             }
-            Taken one = take(key(group, partition), partition, taker, left);
+            @Nullable SharePartition led = open(key(group, partition), partition);
+            Taken one = led == null ? Taken.failed(gate(partition)) : led.take(taker, left);
             taken.put(partition, one);
             left = left.less(one.records(), one.bytes());
         }
         return taken;
     }
 
-    private Taken take(ShareKey key, PartitionKey partition, Taker taker, Want want) {
+    /** See {@link SharePartition#availableBytes}. */
+    int availableBytes(String group, PartitionKey partition, Taker taker, int minBytes) {
+        @Nullable SharePartition led = open(key(group, partition), partition);
+        return led == null ? MinBytesWait.ENOUGH : led.availableBytes(taker, minBytes);
+    }
+
+    /** Null unless this broker leads the partition. */
+    private @Nullable SharePartition open(ShareKey key, PartitionKey partition) {
         @Nullable SharePartition found = find(key);
         if (found == null) {
             ErrorCode gate = gate(partition);
             @Nullable PartitionAccess led = tools.replicas().access(partition);
             if (led == null || gate != ErrorCode.NONE) {
-                return Taken.failed(gate);
+                return null;
             }
             @Nullable Standby standby = standbys.get(key);
             Standby.@Nullable Ready ready =
@@ -61,7 +69,7 @@ final class ShardQueues {
             found = new SharePartition(tools, key, led, ready, () -> partitions.remove(key));
             partitions.put(key, found);
         }
-        return found.take(taker, want);
+        return found;
     }
 
     void standBy(ShareKey key, PartitionKey partition, int leaderEpoch) {

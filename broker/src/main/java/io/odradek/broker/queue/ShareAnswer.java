@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What has come of a {@link ShareCall}.
  *
  * @param error of the session; the rest is empty then
- * @param taken of the partitions that have records or an error
+ * @param taken of the partitions that have records or an error, are new to the session, or had an error in the last response
  */
 public record ShareAnswer(
         ErrorCode error,

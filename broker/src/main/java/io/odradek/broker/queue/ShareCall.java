@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
  * @param added the partitions to fetch from, from now on
  * @param forgotten those not to fetch from any more
  * @param connected whether its connection is still there; from any thread
+ * @param minBytes nothing is acquired until so much is available, or {@code waitMs} has passed
  */
 public record ShareCall(
         String group,
@@ -26,7 +27,27 @@ public record ShareCall(
         Want want,
         int waitMs,
         TopicRights rights,
-        BooleanSupplier connected) {
+        BooleanSupplier connected,
+        int minBytes) {
+    /** One that is complete with its first record. */
+    public ShareCall(
+            String group,
+            String member,
+            int epoch,
+            Map<PartitionKey, List<Acknowledgement>> acknowledgements,
+            List<PartitionKey> added,
+            List<PartitionKey> forgotten,
+            Want want,
+            int waitMs,
+            TopicRights rights,
+            BooleanSupplier connected) {
+        this(group, member, epoch, acknowledgements, added, forgotten, want, waitMs, rights, connected, 1);
+    }
+
+    boolean fetches() {
+        return !want.isMet() && epoch != CLOSE;
+    }
+
     public static final int OPEN = 0;
     public static final int CLOSE = -1;
 }

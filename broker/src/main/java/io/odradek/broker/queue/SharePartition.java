@@ -45,6 +45,11 @@ final class SharePartition implements StateWriter.Listener {
     private final Runnable gone;
     private final Set<Taker> takers = new LinkedHashSet<>();
     private final SequencedSet<Taker> waiting = new LinkedHashSet<>();
+
+    /** Those that wait for MinBytes, and how many records were deliverable when they last measured. */
+    private final Set<Taker> measuring = new LinkedHashSet<>();
+
+    private long measuredRecords;
     private final Pauses pauses = new Pauses();
     private final Impatience reader = new Impatience();
     private Standby.@Nullable Ready ready;
@@ -177,10 +182,8 @@ final class SharePartition implements StateWriter.Listener {
 
     /** Where there is nothing for it, the taker is woken when there may be. */
     Taken take(Taker taker, Want want) {
-        if (takers.add(taker) && deliveries != null) {
-            // An operator may have moved the group since its last members were here.
-            deliveries.confirm();
-        }
+        join(taker);
+        measuring.remove(taker);
         if (overLimit) {
             overLimit = false;
             return Taken.failed(ErrorCode.POLICY_VIOLATION);
@@ -191,6 +194,35 @@ final class SharePartition implements StateWriter.Listener {
         }
         changed();
         return taken;
+    }
+
+    /** How much a fetch could acquire, counted up to about {@code minBytes}. The taker is woken when that changes. */
+    int availableBytes(Taker taker, int minBytes) {
+        join(taker);
+        changed();
+        if (ended || overLimit) {
+            return MinBytesWait.ENOUGH;
+        }
+        measuring.add(taker);
+        int bytes = deliveries == null ? 0 : deliveries.availableBytes(minBytes, rules);
+        wakeMeasuring();
+        return bytes;
+    }
+
+    private void wakeMeasuring() {
+        long records = deliveries == null ? 0 : deliveries.deliverableRecords(rules);
+        if (records != measuredRecords) {
+            measuredRecords = records;
+            measuring.forEach(taker -> taker.wake(partition));
+            measuring.clear();
+        }
+    }
+
+    private void join(Taker taker) {
+        if (takers.add(taker) && deliveries != null) {
+            // An operator may have moved the group since its last members were here.
+            deliveries.confirm();
+        }
     }
 
     void acknowledge(String member, List<Span<Acknowledgement.Type>> said, Consumer<ErrorCode> then) {
@@ -212,6 +244,7 @@ final class SharePartition implements StateWriter.Listener {
     void leave(Taker taker, boolean release) {
         takers.remove(taker);
         waiting.remove(taker);
+        measuring.remove(taker);
         if (release && deliveries != null) {
             deliveries.release(taker.member(), rules);
         }
@@ -231,6 +264,9 @@ final class SharePartition implements StateWriter.Listener {
         }
         if (quietMs != Long.MAX_VALUE) {
             lookAgainIn(Math.clamp(quietMs, 1, QUIET_MS_MAX));
+        }
+        if (!measuring.isEmpty()) {
+            wakeMeasuring();
         }
         if (!waiting.isEmpty() && loaded.canDeliver(rules)) {
             waiting.removeFirst().wake(partition);
@@ -269,5 +305,6 @@ final class SharePartition implements StateWriter.Listener {
             deliveries.end(why);
         }
         waiting.forEach(taker -> taker.wake(partition));
+        measuring.forEach(taker -> taker.wake(partition));
     }
 }

@@ -28,6 +28,10 @@ final class ShareSession implements SessionCall.Session {
     private final Set<PartitionKey> known = new LinkedHashSet<>();
 
     private final Set<PartitionKey> ready = new LinkedHashSet<>();
+
+    /** Those that the next fetch response lists even without records. */
+    private final Set<PartitionKey> unreported = new LinkedHashSet<>();
+
     private int nextEpoch;
     private long usedMs;
     private BooleanSupplier connected = () -> true;
@@ -65,6 +69,7 @@ final class ShareSession implements SessionCall.Session {
         for (PartitionKey partition : call.added()) {
             if (fetched.putIfAbsent(partition, ErrorCode.NONE) == null) {
                 known.add(partition);
+                unreported.add(partition);
                 ready.add(partition);
             }
         }
@@ -75,10 +80,20 @@ final class ShareSession implements SessionCall.Session {
             if (latest == self[0]) {
                 latest = null;
             }
-            done.accept(answer);
+            done.accept(call.fetches() ? withUnreported(answer) : answer);
         });
         latest = self[0];
         self[0].begin();
+    }
+
+    private ShareAnswer withUnreported(ShareAnswer answer) {
+        if (unreported.isEmpty()) {
+            return answer;
+        }
+        Map<PartitionKey, Taken> taken = new LinkedHashMap<>(answer.taken());
+        unreported.forEach(partition -> taken.putIfAbsent(partition, Taken.NOTHING));
+        unreported.clear();
+        return new ShareAnswer(answer.error(), answer.message(), answer.acknowledged(), taken);
     }
 
     private void hurry() {
@@ -90,6 +105,7 @@ final class ShareSession implements SessionCall.Session {
     private void forget(PartitionKey partition) {
         if (fetched.remove(partition) != null) {
             ready.remove(partition);
+            unreported.remove(partition);
             leave(partition, false);
         }
     }
@@ -141,6 +157,8 @@ final class ShareSession implements SessionCall.Session {
         if (before == null) {
             // It was forgotten, or the session closed, while this was on its way there.
             leave(partition, false);
+        } else if (before != error) {
+            unreported.add(partition);
         }
         return error != ErrorCode.NONE && error != before;
     }

@@ -87,7 +87,8 @@ record ShareFetches(Queues queues, MetadataView metadata) {
                 want,
                 request.maxWaitMs(),
                 context.rights(),
-                responder::isAwaited);
+                responder::isAwaited,
+                request.minBytes());
         responder.worksOn(queues.shardOf(member));
         queues.serve(call, answer -> responder.reply(fetched(context, group, answer)));
     }

@@ -500,6 +500,10 @@ public final class Ledger {
         return held.isEmpty() && settling.isEmpty() && letters.isEmpty() && !hasChanges();
     }
 
+    public long availableRecords() {
+        return available.offsets();
+    }
+
     public long heldRecords() {
         return held.offsets();
     }
