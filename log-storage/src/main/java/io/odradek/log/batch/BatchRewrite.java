@@ -61,6 +61,15 @@ public final class BatchRewrite {
         return sealed(copy, 0);
     }
 
+    /** A copy of a batch whose transaction was committed, which needs no marker any more. */
+    public static ByteBuffer committed(ByteBuffer batch) {
+        ByteBuffer copy =
+                ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
+        copy.putShort(BatchFormat.ATTRIBUTES, (short)
+                (copy.getShort(BatchFormat.ATTRIBUTES) & ~BatchFormat.TRANSACTIONAL_BIT));
+        return sealed(copy, copy.getInt(BatchFormat.RECORD_COUNT));
+    }
+
     /** The header alone, that says nothing but which offsets were there. */
     public static ByteBuffer hole(RecordBatchView batch) {
         ByteBuffer copy = bare(batch);

@@ -108,6 +108,19 @@ public final class RawRecords {
         return tombstone;
     }
 
+    /** The record's {@link DeliveryHeader}; none if its headers are malformed. */
+    public long deliveryTimeMs() {
+        try {
+            in.position(keyAt + Math.max(0, keyLength));
+            Varints.skipField(in);
+            return DeliveryHeader.of(RecordHeaders.read(in));
+        } catch (MalformedRecordException | BufferUnderflowException e) {
+            return DeliveryHeader.NONE;
+        } finally {
+            in.position(end);
+        }
+    }
+
     /** Copies the record as it is. */
     void copyTo(Bytes out) {
         out.put(in.slice(start, end - start));

@@ -5,9 +5,13 @@ import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RawRecords;
 import io.odradek.log.batch.RecordBatchView;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A record stays unless a later one has its key, it has no key, or its transaction was aborted.
  * A tombstone or a transaction marker that has outlived what it was about gets a delete horizon
- * (KIP-534), in the batch's base timestamp, and goes with the first compaction after that time.
+ * (KIP-534), in the batch's base timestamp, and goes with the first compaction after that time at which no replica needs it.
+ *
+ * <p>Committed batches lose their transactional flag. So a replica that has compacted past a marker no longer depends on it, and
+ * neither does a follower that copies the batch from that replica and the rest from one that has removed the marker.
  */
 final class BatchCleaner {
 
@@ -26,13 +33,18 @@ final class BatchCleaner {
     private final ProducerTail producers;
     private final long nowMs;
     private final long horizonMs;
+    private final CleanLimits limits;
 
-    /** Producers of whose open transaction some record stayed. */
+    /** Producers with a record that stayed since their last marker. */
     private final Set<Long> alive = new HashSet<>();
+
+    /** By offset: producers whose next marker stays. */
+    private final NavigableMap<Long, List<Long>> pinned = new TreeMap<>();
 
     private final BitSet kept = new BitSet();
     private long recordsRemoved;
     private long unreadable;
+    private long lastWithheld = -1;
 
     BatchCleaner(KeyScan keys, ProducerTail producers, long deleteRetentionMs, long nowMs) {
         this.map = keys.map();
@@ -40,6 +52,7 @@ final class BatchCleaner {
         this.from = keys.from();
         this.to = keys.to();
         this.producers = producers;
+        this.limits = keys.limits();
         this.nowMs = nowMs;
         this.horizonMs = nowMs + Math.min(deleteRetentionMs, Long.MAX_VALUE - nowMs);
     }
@@ -50,19 +63,45 @@ final class BatchCleaner {
         if (batch.baseOffset() >= to) {
             return batch.slice();
         }
+        while (!pinned.isEmpty() && pinned.firstKey() <= batch.baseOffset()) {
+            alive.addAll(pinned.pollFirstEntry().getValue());
+        }
         if (batch.recordCount() == 0) {
             return producers.endsWith(batch, to) ? batch.slice() : null;
         }
         try {
-            return batch.isControl() ? marker(batch) : records(batch);
+            return batch.isControl() ? marker(batch) : decided(batch, records(batch));
         } catch (MalformedRecordException e) {
             if (e.isForWantOfCodec()) {
                 throw e;
             }
             unreadable++;
             noteAlive(batch);
-            return batch.slice();
+            return batch.isControl() ? batch.slice() : decided(batch, batch.slice());
         }
+    }
+
+    /** Only the scanned part is known to be committed. */
+    private @Nullable ByteBuffer decided(RecordBatchView batch, @Nullable ByteBuffer remains) {
+        return remains != null && batch.isTransactional() && batch.lastOffset() >= from
+                ? BatchRewrite.committed(remains)
+                : remains;
+    }
+
+    void keepMarker(long producerId, long offset) {
+        pinned.computeIfAbsent(offset, _ -> new ArrayList<>()).add(producerId);
+    }
+
+    /** For a tombstone or marker that has expired. */
+    private boolean isRemovable(long offset) {
+        if (offset >= limits.removableBelow()) {
+            lastWithheld = offset;
+        }
+        return offset < limits.removableBelow();
+    }
+
+    long lastWithheld() {
+        return lastWithheld;
     }
 
     private @Nullable ByteBuffer marker(RecordBatchView batch) {
@@ -72,7 +111,7 @@ final class BatchCleaner {
         }
         if (batch.hasDeleteHorizon()) {
             boolean due = batch.deleteHorizonMs() <= nowMs && !producers.endsWith(batch, to);
-            return due ? null : batch.slice();
+            return due && isRemovable(batch.baseOffset()) ? null : batch.slice();
         }
         RawRecords records = new RawRecords(batch, KeyScan.UNPACKED_BYTES_MAX);
         kept.clear();
@@ -104,7 +143,7 @@ final class BatchCleaner {
         noteAlive(batch);
         // Only where this compaction has removed what the tombstones are about.
         boolean horizon =
-                tombstones && !batch.hasDeleteHorizon() && batch.baseOffset() >= from && batch.lastOffset() < to;
+                tombstones && !batch.hasDeleteHorizon() && batch.lastOffset() >= from && batch.lastOffset() < to;
         if (count == batch.recordCount() && !horizon) {
             return batch.slice();
         }
@@ -116,14 +155,15 @@ final class BatchCleaner {
             return true;
         }
         @Nullable ByteBuffer key = record.key();
-        if (key == null || map.latest(key) > record.offset()) {
+        if (key == null || record.offset() < limits.logStart() || map.latest(key) > record.offset()) {
             return false;
         }
-        return !(record.isTombstone() && tombstonesDue);
+        return !(record.isTombstone() && tombstonesDue && isRemovable(record.offset()));
     }
 
     private void noteAlive(RecordBatchView batch) {
-        if (batch.isTransactional()) {
+        // Known producers only, which bounds the set.
+        if (batch.isTransactional() || producers.knows(batch.producerId())) {
             alive.add(batch.producerId());
         }
     }

@@ -49,7 +49,7 @@ public final class CleanPlan {
     /**
      * Compact.
      *
-     * @param from what lies below was compacted before
+     * @param from what lies below was compacted before; equal to {@code to} when only expired tombstones are to be removed
      * @param to what lies above is left alone
      * @param dirtyRatio the larger, the more urgent; above 1 when records are overdue
      */
@@ -100,7 +100,7 @@ public final class CleanPlan {
                 : new NotYet(Math.min(lookAgain, plus(overdueAt, 1)));
     }
 
-    private static long plus(long timeMs, long spanMs) {
+    static long plus(long timeMs, long spanMs) {
         return spanMs >= Long.MAX_VALUE - Math.max(0, timeMs) ? NEVER : timeMs + spanMs;
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ public final class CleanWork {
     private final ProducerTail producers;
     private final CleanRules rules;
     private final long nowMs;
+    private final SurvivingAborts aborts = new SurvivingAborts();
     private @Nullable SourceReader source;
     private boolean scanEnded;
     private @Nullable BatchCleaner cleaner;
@@ -93,7 +95,7 @@ public final class CleanWork {
         while (!reader.atEnd() && !scanEnded && !cancelled && reader.position() - from < PIECE_BYTES) {
             RecordBatchView batch = reader.next();
             scanEnded = !keys.add(batch);
-            if (!scanEnded) {
+            if (!scanEnded && batch.baseOffset() < keys.to()) {
                 producers.add(batch);
             }
         }
@@ -123,9 +125,19 @@ public final class CleanWork {
             readers.add(new SourceReader(file.path(), file.file(), file.bytes()));
         }
         group = new GroupCopy(
-                readers, cleaning, () -> new SegmentCopy(disk, directory, baseOffset, indexIntervalBytes));
+                readers, cleaning, () -> new SegmentCopy(disk, directory, baseOffset, indexIntervalBytes, aborts));
         groupDone = false;
         groupChanged = false;
+    }
+
+    /** Keeps the producer's first marker from {@code offset} on. Call it after {@link #copy}, for offsets of that copy. */
+    public void keepMarker(long producerId, long offset) {
+        Objects.requireNonNull(cleaner).keepMarker(producerId, offset);
+    }
+
+    /** The last tombstone or marker that stayed only for the sake of other replicas; -1 if none. */
+    public long lastWithheld() {
+        return cleaner == null ? -1 : cleaner.lastWithheld();
     }
 
     /** Copies a piece; at the end makes the copy durable, or drops one that changes nothing. */

@@ -1,5 +1,6 @@
 package io.odradek.log.clean;
 
+import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RawRecords;
 import io.odradek.log.batch.RecordBatchView;
@@ -29,14 +30,22 @@ public final class KeyScan {
     private final TransactionScan transactions = new TransactionScan();
     private final long from;
     private final long asked;
+    private final CleanLimits limits;
     private long to;
     private Pass pass = Pass.HOPEFUL;
     private boolean sawTransaction;
+    private boolean undecided;
+    private long heldUntilMs;
 
     /**
      * @param map empty
      */
     public KeyScan(CleanPlan.Clean plan, OffsetMap map) {
+        this(plan, map, new CleanLimits(0, plan.to(), Long.MAX_VALUE, DeliveryRules.IMMEDIATE, 0, 0));
+    }
+
+    public KeyScan(CleanPlan.Clean plan, OffsetMap map, CleanLimits limits) {
+        this.limits = limits;
         this.map = map;
         this.from = plan.from();
         this.asked = plan.to();
@@ -48,7 +57,7 @@ public final class KeyScan {
         if (batch.lastOffset() < from) {
             return true;
         }
-        if (batch.baseOffset() >= to) {
+        if (batch.baseOffset() >= scanEnd()) {
             return false;
         }
         return switch (pass) {
@@ -57,11 +66,21 @@ public final class KeyScan {
                 yield !sawTransaction && note(batch);
             }
             case LEARNING -> {
-                transactions.add(batch, batch.isControl() ? marker(batch) : null);
+                if (batch.isControl() || batch.baseOffset() < to) {
+                    transactions.add(batch, batch.isControl() ? marker(batch) : null);
+                }
                 yield true;
             }
             case KNOWING -> batch.isControl() || transactions.isAborted(batch) || note(batch);
         };
+    }
+
+    /** Where the current pass ends. The marker of a transaction may be far beyond what is compacted. */
+    public long scanEnd() {
+        if (pass == Pass.LEARNING && transactions.anyOpen()) {
+            return Math.max(to, limits.markersBelow());
+        }
+        return heldUntilMs > 0 ? asked : to;
     }
 
     private static @Nullable TransactionMarker marker(RecordBatchView batch) {
@@ -71,8 +90,19 @@ public final class KeyScan {
     private boolean note(RecordBatchView batch) {
         try {
             RawRecords records = new RawRecords(batch, UNPACKED_BYTES_MAX);
+            long headerMs = DeliveryHeader.NONE;
+            // Parses all of it first: a malformed batch is left as it is, and so must be the earlier values of its
+            // keys.
             while (records.next()) {
-                // A batch that breaks off is left as it is; so must be what its keys had before.
+                headerMs = Math.max(headerMs, records.deliveryTimeMs());
+            }
+            long cleanableAtMs = limits.cleanableAtMs(batch.maxTimestamp(), headerMs);
+            if (cleanableAtMs > limits.nowMs() || heldUntilMs > 0) {
+                // The scan continues to the latest due time, so that the log is not rewritten for each record that
+                // comes due.
+                heldUntilMs = Math.max(heldUntilMs, cleanableAtMs);
+                to = Math.clamp(batch.baseOffset(), from, to);
+                return true;
             }
             records.rewind();
             while (records.next()) {
@@ -105,17 +135,33 @@ public final class KeyScan {
                 if (sawTransaction) {
                     map.clear();
                     to = asked;
+                    heldUntilMs = 0;
                     pass = Pass.LEARNING;
                 }
                 yield sawTransaction;
             }
             case LEARNING -> {
                 to = Math.max(from, Math.min(to, transactions.decidedBelow()));
+                undecided = to == from;
                 pass = Pass.KNOWING;
                 yield true;
             }
             case KNOWING -> false;
         };
+    }
+
+    /** Whether nothing can be compacted until another marker is committed and flushed. */
+    public boolean awaitsMarker() {
+        return undecided;
+    }
+
+    /** When the delayed records that ended this compaction early are all due; 0 if there were none. */
+    public long heldUntilMs() {
+        return heldUntilMs;
+    }
+
+    CleanLimits limits() {
+        return limits;
     }
 
     OffsetMap map() {

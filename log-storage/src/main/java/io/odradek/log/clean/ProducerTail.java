@@ -29,6 +29,10 @@ public final class ProducerTail {
         this.known = Map.copyOf(known);
     }
 
+    boolean knows(long producerId) {
+        return known.containsKey(producerId);
+    }
+
     /** A scan begins. */
     void clear() {
         scanned.clear();

@@ -3,6 +3,7 @@ package io.odradek.log.clean;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -20,24 +21,34 @@ final class SegmentCopy {
     private final Disk disk;
     private final Path directory;
     private final Segment segment;
+    private final SurvivingAborts aborts;
     private final RecordBatchView view = new RecordBatchView();
     private ByteBuffer waiting;
 
-    SegmentCopy(Disk disk, Path directory, long baseOffset, int indexIntervalBytes) throws IOException {
+    SegmentCopy(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, SurvivingAborts aborts)
+            throws IOException {
+        this.aborts = aborts;
         this.disk = disk;
         this.directory = directory;
         this.segment = Segment.create(disk, directory, baseOffset, indexIntervalBytes, SegmentFiles.CLEANED);
-        this.waiting = ByteBuffer.allocate(BUFFER);
+        this.waiting = ByteBuffer.allocate(0);
     }
 
     void add(ByteBuffer batch) throws IOException {
-        if (batch.remaining() > waiting.remaining()) {
+        if (batch.remaining() > BUFFER - waiting.position()) {
             write();
         }
-        if (batch.remaining() > waiting.capacity()) {
-            waiting = ByteBuffer.allocate(batch.remaining());
+        if (batch.remaining() > waiting.remaining()) {
+            int needed = waiting.position() + batch.remaining();
+            waiting = ByteBuffer.allocate(needed < BUFFER ? Math.min(BUFFER, 4 * needed) : needed)
+                    .put(waiting.flip());
         }
         waiting.put(batch.duplicate());
+        AbortedTransaction aborted = aborts.add(view.wrap(batch, batch.position()));
+        if (aborted != null) {
+            segment.prepareAppend();
+            segment.aborted(aborted);
+        }
     }
 
     private void write() throws IOException {

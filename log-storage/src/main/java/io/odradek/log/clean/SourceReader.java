@@ -33,6 +33,11 @@ final class SourceReader {
         this.size = size;
     }
 
+    /** @param boundary where a later batch begins */
+    void skipTo(int boundary) {
+        position = boundary;
+    }
+
     boolean atEnd() {
         return position == size;
     }

@@ -22,6 +22,7 @@ final class TransactionScan {
     private final Map<Long, TreeMap<Long, Long>> aborted = new HashMap<>();
 
     private int abortedCount;
+    private long firstStart = Long.MAX_VALUE;
     private long endsAt = Long.MAX_VALUE;
 
     /**
@@ -29,8 +30,9 @@ final class TransactionScan {
      */
     void add(RecordBatchView batch, @Nullable TransactionMarker marker) {
         if (!batch.isControl()) {
-            if (batch.isTransactional()) {
+            if (batch.isTransactional() && batch.recordCount() > 0) {
                 open.putIfAbsent(batch.producerId(), batch.baseOffset());
+                firstStart = Math.min(firstStart, batch.baseOffset());
             }
             return;
         }
@@ -41,12 +43,17 @@ final class TransactionScan {
         if (start == null || marker.commit()) {
             return;
         }
-        if (abortedCount == ABORTED_MAX) {
+        // The first transaction always fits, or the cleaner would never get past it.
+        if (abortedCount >= ABORTED_MAX && start != firstStart) {
             endsAt = Math.min(endsAt, start);
             return;
         }
         abortedCount++;
         aborted.computeIfAbsent(batch.producerId(), _ -> new TreeMap<>()).put(start, batch.baseOffset());
+    }
+
+    boolean anyOpen() {
+        return !open.isEmpty();
     }
 
     /** Below this offset it is known of every record whether it was aborted. */

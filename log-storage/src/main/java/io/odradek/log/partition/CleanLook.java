@@ -41,7 +41,9 @@ final class CleanLook {
                 oldestDirtyMs = parts.segments.get(i, interval).firstTimestamp();
             }
         }
-        CleanPlan.Decision decision = CleanPlan.decide(sealed, from, limit, oldestDirtyMs, rules, nowMs);
+        CleanPlan.Decision decision = CleanPlan.decide(
+                sealed, from, limit, oldestDirtyMs, parts.config.delivery().applyTo(rules), nowMs);
+        decision = parts.gate.apply(decision, from, Math.min(highWatermark, parts.offsets.flushed()), nowMs);
         if (decision instanceof CleanPlan.NotYet(long again) && activeMs >= 0) {
             return new CleanPlan.NotYet(Math.min(again, activeMs + rules.lagMaxMs() + 1));
         }

@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.clean.CleanLimits;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.CleanWork;
@@ -49,6 +50,8 @@ public final class Cleaning {
     private final LogParts parts;
     private final CleanPlan.Clean plan;
     private final CleanRules rules;
+    private final CleanLimits limits;
+    private final KeyScan keys;
     private final CleanWork work;
     private final long truncations;
     private Phase phase = Phase.SCAN;
@@ -67,7 +70,8 @@ public final class Cleaning {
         this.rules = rules;
         this.truncations = parts.truncation.count();
         this.cursor = plan.from();
-        var keys = new KeyScan(plan, map);
+        this.limits = parts.gate.limits(parts, rules, nowMs);
+        this.keys = new KeyScan(plan, map, limits);
         this.work = new CleanWork(parts.disk, parts.directory, interval(), keys, parts.producers.tail(), rules, nowMs);
     }
 
@@ -160,7 +164,9 @@ public final class Cleaning {
     private @Nullable CleaningStep scan() throws IOException {
         if (work.needsSource()) {
             int next = parts.segments.floor(cursor);
-            if (work.scanEnded() || cursor >= plan.to() || next == parts.segments.count() - 1) {
+            if (work.scanEnded()
+                    || cursor >= Math.min(keys.scanEnd(), parts.segments.end())
+                    || parts.segments.baseOffset(0) >= plan.to()) {
                 if (work.scanAgain()) {
                     cursor = plan.from();
                     return scan();
@@ -178,10 +184,15 @@ public final class Cleaning {
     private @Nullable CleaningStep copy() throws IOException {
         if (group == null) {
             int first = firstFrom(cursor);
-            if (work.to() <= plan.from()
-                    || parts.segments.baseOffset(first) >= work.to()
-                    || first == parts.segments.count() - 1) {
+            boolean stalled = work.to() <= plan.from() && plan.from() < plan.to();
+            if (stalled || parts.segments.baseOffset(first) >= work.to() || first == parts.segments.count() - 1) {
                 parts.cleaned.reached(work.to());
+                if (plan.from() < plan.to()) {
+                    parts.gate.scanned(work.to(), keys, limits);
+                }
+                if (!stalled) {
+                    parts.gate.withheld(work.lastWithheld());
+                }
                 phase = Phase.TIDY;
                 return null;
             }
@@ -189,6 +200,7 @@ public final class Cleaning {
             for (int i = 0; i < next.bases.size(); i++) {
                 var _ = parts.segments.get(first + i, interval()); // A cold one ends this before any is held.
             }
+            parts.gaps.allowBelow(next.end); // Durable with the copy.
             List<SourceFile> sources = new ArrayList<>();
             for (int i = 0; i < next.bases.size(); i++) {
                 sources.add(source(first + i));
@@ -196,8 +208,24 @@ public final class Cleaning {
             work.copy(next.bases.getFirst(), sources);
             cursor = next.end;
             group = next;
+            List<Long> snapshots = parts.snapshots.between(next.bases.getFirst(), next.end);
+            return step(() -> {
+                keepMarkersFor(snapshots);
+                return work.runCopy();
+            });
         }
         return step(work::runCopy);
+    }
+
+    /** Recovery may start from any snapshot. A transaction that is open there would stay open for ever without its marker. */
+    private void keepMarkersFor(List<Long> snapshots) throws IOException {
+        for (long offset : snapshots) {
+            for (ProducerSnapshot.Producer producer : ProducerSnapshots.read(parts.disk, parts.directory, offset)) {
+                if (producer.transactionStart() >= 0) {
+                    work.keepMarker(producer.producerId(), offset);
+                }
+            }
+        }
     }
 
     /** The first segment that begins at or above {@code offset}: retention may have taken some. */
@@ -337,7 +365,8 @@ public final class Cleaning {
         if (failure == null) {
             failure = e;
         }
-        tidy(State.FAILED);
+        // A truncation may have removed bytes that a step was reading.
+        tidy(parts.truncation.count() == truncations ? State.FAILED : State.VOID);
     }
 
     /** Which names the disk has must be known. */

@@ -1,6 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchRules;
+import io.odradek.log.clean.DeliveryRules;
 
 /**
  * What a log needs to know of its topic's and broker's configuration.
@@ -10,19 +11,40 @@ import io.odradek.log.batch.BatchRules;
  * @param indexIntervalBytes {@code index.interval.bytes}
  * @param rules what producers may send
  * @param producerIdExpirationMs {@code producer.id.expiration.ms}
+ * @param segmentJitterMs {@code segment.jitter.ms}
+ * @param delivery when records are due
  */
 public record LogConfig(
-        int segmentBytes, long segmentMs, int indexIntervalBytes, BatchRules rules, long producerIdExpirationMs) {
+        int segmentBytes,
+        long segmentMs,
+        int indexIntervalBytes,
+        BatchRules rules,
+        long producerIdExpirationMs,
+        long segmentJitterMs,
+        DeliveryRules delivery) {
 
     /** Apache Kafka's defaults. */
     public static final LogConfig DEFAULT =
             new LogConfig(1 << 30, 7 * 86_400_000L, 4096, BatchRules.DEFAULT, 86_400_000L);
 
+    public LogConfig(
+            int segmentBytes, long segmentMs, int indexIntervalBytes, BatchRules rules, long producerIdExpirationMs) {
+        this(segmentBytes, segmentMs, indexIntervalBytes, rules, producerIdExpirationMs, 0, DeliveryRules.IMMEDIATE);
+    }
+
     public LogConfig withSegmentBytes(int bytes) {
-        return new LogConfig(bytes, segmentMs, indexIntervalBytes, rules, producerIdExpirationMs);
+        return new LogConfig(
+                bytes, segmentMs, indexIntervalBytes, rules, producerIdExpirationMs, segmentJitterMs, delivery);
     }
 
     public LogConfig withRules(BatchRules changed) {
-        return new LogConfig(segmentBytes, segmentMs, indexIntervalBytes, changed, producerIdExpirationMs);
+        return new LogConfig(
+                segmentBytes,
+                segmentMs,
+                indexIntervalBytes,
+                changed,
+                producerIdExpirationMs,
+                segmentJitterMs,
+                delivery);
     }
 }

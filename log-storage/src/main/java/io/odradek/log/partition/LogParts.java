@@ -22,6 +22,8 @@ final class LogParts {
     final LogOffsets offsets = new LogOffsets();
     final LogHealth health;
     final CleanedMark cleaned;
+    final GapMarker gaps = new GapMarker(this);
+    final CleanerGate gate = new CleanerGate();
     final JournalTicket ticket;
     final Truncation truncation;
     final LogStartMarker startMarker;

@@ -409,6 +409,7 @@ final class LogRecovery {
     }
 
     private void addSealedBelow(long base) throws IOException {
+        LostAbortIndexes.mark(parts, info, bases.headSet(base));
         var check = new SealedSegmentCheck(parts, logStart(), listing.importedTo(), nowMs);
         for (Long sealed : bases.headSet(base)) {
             check.add(sealed, Objects.requireNonNull(bases.higher(sealed)), listing.isIndexed(sealed));

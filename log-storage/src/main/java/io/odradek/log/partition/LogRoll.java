@@ -6,6 +6,8 @@ import java.io.IOException;
 /** Decides when a log's active segment is full or old, and starts the next. Confined to its log. */
 final class LogRoll {
 
+    private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
+
     private final LogParts parts;
     private long activeSinceMs;
 
@@ -30,7 +32,17 @@ final class LogRoll {
         }
         long first = active.firstTimestamp();
         long age = first >= 0 && maxTimestamp >= 0 ? maxTimestamp - first : nowMs - activeSinceMs;
-        return age > parts.config.segmentMs();
+        return age > parts.config.segmentMs() - jitterMs(active);
+    }
+
+    /** A hash of the segment's name, so that it needs no state and a restart does not change it. */
+    private long jitterMs(Segment active) {
+        long bound = Math.min(parts.config.segmentJitterMs(), parts.config.segmentMs());
+        if (bound <= 0) {
+            return 0;
+        }
+        long hash = (parts.directory.hashCode() * GOLDEN_RATIO + active.baseOffset()) * GOLDEN_RATIO;
+        return Math.unsignedMultiplyHigh(hash, bound);
     }
 
     /** When the first record of the active segment was made; -1 when there is none. */

@@ -72,6 +72,7 @@ final class LogTrim {
             parts.swap = null;
         }
         parts.cleaned.truncating(offset);
+        parts.gate.retry();
     }
 
     /**
@@ -103,6 +104,8 @@ final class LogTrim {
             SegmentChecksums.rewrite(parts.disk, parts.directory, base);
         }
         parts.offsets.truncatedTo(end);
+        parts.segments.truncated();
+        parts.cleaned.truncating(end);
         parts.epochs.truncateTo(end);
         var _ = parts.segments.active().firstTimestamp(); // An append reads nothing.
         // A new leader has its followers cut a few batches, while everyone waits.
@@ -144,6 +147,18 @@ final class LogTrim {
         }
     }
 
+    /** Lets an empty log take a batch that begins at {@code base}, below its start. The start stays, also after a crash. */
+    void makeRoomBelowStart(long base) throws LogException {
+        long start = parts.offsets.logStart();
+        truncateFullyAndStartAt(base);
+        try {
+            parts.startMarker.createIfAbsent(start);
+        } catch (IOException e) {
+            throw parts.health.failedForGood(e, "restart");
+        }
+        parts.offsets.startedAt(start);
+    }
+
     /** See {@link PartitionLog#advanceLogStart}. */
     SegmentDeletion advanceLogStart(long offset, long nowMs) throws LogException {
         parts.health.requireUsable();
@@ -171,10 +186,10 @@ final class LogTrim {
     }
 
     /** See {@link PartitionLog#startUnder}. */
-    long startUnder(Retention retention, long highWatermark, long nowMs) throws LogException {
+    long startUnder(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
         parts.health.requireUsable();
         try {
-            int due = retentionWatch.due(parts.segments, retention, highWatermark, nowMs, interval());
+            int due = retentionWatch.due(parts.segments, retention, highWatermark, nowMs, parts.config, thorough);
             if (due == 0) {
                 return parts.offsets.logStart();
             }

@@ -221,6 +221,7 @@ public final class PartitionLog {
 
     public void reconfigure(LogConfig changed) {
         parts.config = changed;
+        parts.gate.retry();
     }
 
     // ------------------------------------------------------------------ append
@@ -317,7 +318,8 @@ public final class PartitionLog {
 
     /**
      * Appends batches as the leader has them. An incomplete batch at the end is left out; offsets
-     * may leave holes (a compacted leader does) but never go back.
+     * may leave holes (a compacted leader does) but never go back. Only the first batch of an empty log may begin
+     * below its start, because DeleteRecords can move the leader's start into a batch.
      */
     public AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs) throws LogException {
         parts.health.requireUsable();
@@ -335,10 +337,15 @@ public final class PartitionLog {
             if (problem != null) {
                 return rejected(problem);
             }
-            String wrong = wrongPlace(view, next);
+            boolean holdsStart = next == logStartOffset()
+                    && view.baseOffset() >= 0
+                    && view.baseOffset() < next
+                    && next <= view.lastOffset();
+            String wrong = holdsStart ? null : wrongPlace(view, next);
             if (wrong != null) {
                 return new AppendOutcome.Rejected(RejectReason.UNEXPECTED_OFFSET, wrong);
             }
+            parts.gaps.expect(Math.min(next, view.baseOffset()), view.baseOffset());
             first = first < 0 ? view.baseOffset() : first;
             next = view.nextOffset();
             maxTimestamp = Math.max(maxTimestamp, view.maxTimestamp());
@@ -350,8 +357,19 @@ public final class PartitionLog {
         int limit = batches.limit();
         batches.limit(at);
         try {
+            if (first < logEndOffset()) {
+                trim.makeRoomBelowStart(first);
+            }
             write(batches, next - 1, maxTimestamp, nowMs);
             take(batches, nowMs, null);
+            if (first < logStartOffset()) {
+                parts.epochs.startAt(logStartOffset());
+            }
+        } catch (LogException e) {
+            if (logEndOffset() < logStartOffset() && parts.health.isUsable()) {
+                trim.truncateFullyAndStartAt(logStartOffset());
+            }
+            throw e;
         } finally {
             batches.limit(limit);
         }
@@ -640,7 +658,12 @@ public final class PartitionLog {
      * #advanceLogStart}.
      */
     public long startUnder(Retention retention, long highWatermark, long nowMs) throws LogException {
-        return trim.startUnder(retention, highWatermark, nowMs);
+        return startUnder(retention, highWatermark, nowMs, true);
+    }
+
+    /** @param thorough false to assume that a segment has no {@code delivery.time} header if its first MiB has none */
+    public long startUnder(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
+        return trim.startUnder(retention, highWatermark, nowMs, thorough);
     }
 
     /**
@@ -702,6 +725,14 @@ public final class PartitionLog {
      */
     public long cleanedTo() {
         return Math.max(parts.cleaned.cleanedTo(), parts.offsets.logStart());
+    }
+
+    /**
+     * Lets compaction remove expired tombstones and markers only below {@code offset}: the least {@link #cleanedTo} of all replicas. A
+     * log that is never given one has no such limit.
+     */
+    public void allowRemovalBelow(long offset) {
+        parts.gate.removableBelow(offset);
     }
 
     /**

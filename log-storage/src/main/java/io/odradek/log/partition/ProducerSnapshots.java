@@ -40,6 +40,24 @@ final class ProducerSnapshots {
         offsets.add(offset);
     }
 
+    List<Long> between(long from, long to) {
+        return List.copyOf(offsets.subSet(from, to));
+    }
+
+    /** The producers of a snapshot; none if it is missing or torn. Any thread may call it. */
+    static List<ProducerSnapshot.Producer> read(Disk disk, Path directory, long offset) throws IOException {
+        return WholeFile.read(disk, path(directory, offset), MAX_BYTES)
+                .flatMap(ProducerSnapshot::producers)
+                .orElse(List.of());
+    }
+
+    /** Whether the latest snapshot has a producer that has ended a transaction. */
+    boolean showsTransactions() throws IOException {
+        return !offsets.isEmpty()
+                && read(disk, directory, offsets.last()).stream()
+                        .anyMatch(producer -> producer.coordinatorEpoch() >= 0);
+    }
+
     boolean has(long offset) {
         return offsets.contains(offset);
     }

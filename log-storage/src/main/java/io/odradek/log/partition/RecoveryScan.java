@@ -122,11 +122,10 @@ final class RecoveryScan {
     }
 
     /**
-     * No checksum covers a base offset either, and no later batch contradicts that of the last one. Compaction leaves gaps too,
-     * but seldom there, and seldom of a single bit.
+     * No checksum covers a base offset either, and no later batch contradicts that of the last one.
      */
     void checkLastOffset(long knownEnd) {
-        if (Long.bitCount(lastBase ^ lastExpected) == 1 && parts.segments.end() > knownEnd) {
+        if (parts.gaps.isSuspicious(lastExpected, lastBase) && parts.segments.end() > knownEnd) {
             parts.integrity.offsetJump(lastExpected, lastBase);
         }
     }

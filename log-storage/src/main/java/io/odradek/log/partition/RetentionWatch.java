@@ -1,6 +1,8 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.batch.DeliveryHeader;
 import java.io.IOException;
+import java.util.function.LongPredicate;
 
 /**
  * Finds how much of a log is to go. Remembers how young the oldest segment is, so that a look at a
@@ -14,8 +16,15 @@ final class RetentionWatch {
     private long oldestYoungestMs;
 
     /** How many segments, from the oldest, are to go; none that reaches beyond the watermark. */
-    int due(SegmentList segments, Retention retention, long highWatermark, long nowMs, int indexIntervalBytes)
+    int due(
+            SegmentList segments,
+            Retention retention,
+            long highWatermark,
+            long nowMs,
+            LogConfig config,
+            boolean thorough)
             throws IOException {
+        int indexIntervalBytes = config.indexIntervalBytes();
         if (retention.isForever()) {
             return 0;
         }
@@ -27,7 +36,7 @@ final class RetentionWatch {
             if (retention.maxBytes() >= 0) {
                 rest -= segments.sizeInBytes(due, indexIntervalBytes);
             }
-            if (!retention.isTooMuch(rest) && !isTooOld(segments, due, retention, nowMs, indexIntervalBytes)) {
+            if (!retention.isTooMuch(rest) && !isTooOld(segments, due, retention, nowMs, config, thorough)) {
                 break;
             }
             due++;
@@ -35,10 +44,22 @@ final class RetentionWatch {
         return due;
     }
 
-    private boolean isTooOld(SegmentList segments, int i, Retention retention, long nowMs, int indexIntervalBytes)
+    private boolean isTooOld(
+            SegmentList segments, int i, Retention retention, long nowMs, LogConfig config, boolean thorough)
             throws IOException {
-        return retention.maxAgeMs() >= 0
-                && retention.isTooOld(youngestMs(segments, i, nowMs, indexIntervalBytes), nowMs);
+        if (retention.maxAgeMs() < 0) {
+            return false;
+        }
+        long youngestMs = youngestMs(segments, i, nowMs, config.indexIntervalBytes());
+        LongPredicate expiredWith =
+                headerMs -> retention.isTooOld(config.delivery().dueMs(youngestMs, headerMs), nowMs);
+        if (!expiredWith.test(DeliveryHeader.NONE)) {
+            return false;
+        }
+        // The segment is read only if a header could change the result.
+        return expiredWith.test(Long.MAX_VALUE)
+                || expiredWith.test(segments.deliveries(i)
+                        .latestMs((int) segments.sizeInBytes(i, config.indexIntervalBytes()), thorough));
     }
 
     /**

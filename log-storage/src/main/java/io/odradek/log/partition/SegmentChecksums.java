@@ -70,6 +70,14 @@ final class SegmentChecksums {
         new SegmentChecksums(disk, directory, base).extend();
     }
 
+    /** Has every open rebuild all of the segment's indexes, until {@link #rewrite}. The caller syncs the directory. */
+    static void invalidate(Disk disk, Path directory, long base) throws IOException {
+        try (DiskFile file = disk.open(SegmentFiles.of(directory, base, SegmentFiles.CHECKSUMS), Disk.Mode.CREATE)) {
+            file.truncate(0);
+            file.sync();
+        }
+    }
+
     /** Also records the segment's size: a copy from before the compaction has the same name and the same offsets. */
     static void writeCompacted(Disk disk, Path directory, long base) throws IOException {
         var checksums = new SegmentChecksums(disk, directory, base);

@@ -1,6 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.clean.CleanPlan;
+import io.odradek.log.clean.DeliveryScan;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.Impatience;
 import io.odradek.log.io.Invariants;
@@ -32,6 +33,9 @@ final class SegmentList {
 
         @Nullable
         Aborts aborts;
+
+        @Nullable
+        DeliveryScan deliveries;
 
         // Whether an I/O thread has read what opening reads, and what it met. Each holds for one opening.
         volatile boolean brought;
@@ -181,6 +185,20 @@ final class SegmentList {
             entry.aborts = aborts;
             Impatience.progressed();
         }
+    }
+
+    /** The scan of a segment's {@code delivery.time} headers, which keeps its result. */
+    DeliveryScan deliveries(int i) {
+        Entry entry = entries.get(i);
+        if (entry.deliveries == null) {
+            entry.deliveries = new DeliveryScan(disk, SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.LOG));
+        }
+        return entry.deliveries;
+    }
+
+    /** The active segment has lost its tail. */
+    void truncated() {
+        entries.getLast().deliveries = null;
     }
 
     /** The bytes of all batches. Opens the segments that were not looked at yet. */

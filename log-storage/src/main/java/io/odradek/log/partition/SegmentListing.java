@@ -66,6 +66,7 @@ final class SegmentListing {
             replay.found(file);
             parts.integrity.found(file);
             parts.startMarker.found(file);
+            parts.gaps.found(file);
             if (file.endsWith(Truncation.MARK)) {
                 parts.truncation.found();
             }

@@ -71,6 +71,11 @@ final class SegmentSwap {
             disk.delete(SegmentFiles.of(directory, base, SegmentFiles.TRANSACTION_INDEX));
             disk.delete(SegmentFiles.of(directory, base, SegmentFiles.CHECKSUMS));
         }
+        Path aborts =
+                SegmentFiles.of(directory, bases.getFirst(), SegmentFiles.TRANSACTION_INDEX + SegmentFiles.CLEANED);
+        if (disk.exists(aborts)) {
+            disk.rename(aborts, SegmentFiles.of(directory, bases.getFirst(), SegmentFiles.TRANSACTION_INDEX));
+        }
         for (String kind : List.of(SegmentFiles.TIME_INDEX, SegmentFiles.OFFSET_INDEX, SegmentFiles.LOG)) {
             Path path = SegmentFiles.of(directory, bases.getFirst(), kind);
             disk.rename(path.resolveSibling(path.getFileName() + SegmentFiles.CLEANED), path);
@@ -142,7 +147,7 @@ final class SegmentSwap {
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.OFFSET_INDEX));
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.TIME_INDEX));
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.TRANSACTION_INDEX));
-        disk.delete(SegmentFiles.of(directory, first, SegmentFiles.CHECKSUMS));
+        SegmentChecksums.invalidate(disk, directory, first);
         Path log = SegmentFiles.of(directory, first, SegmentFiles.LOG);
         Path cleaned = log.resolveSibling(log.getFileName() + SegmentFiles.CLEANED);
         if (disk.exists(cleaned)) {

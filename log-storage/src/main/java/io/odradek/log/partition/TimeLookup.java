@@ -72,10 +72,46 @@ final class TimeLookup {
     /** The first record that has the log's largest timestamp (KIP-734); empty in an empty log. */
     Optional<TimestampedOffset> latestTimestamp(long startOffset, int indexIntervalBytes) throws IOException {
         long largest = BatchFormat.NO_TIMESTAMP;
-        for (int i = 0; i < segments.count(); i++) {
-            largest = Math.max(largest, segments.maxTimestamp(i, indexIntervalBytes));
+        for (int i = segments.count() - 1; i >= 0; i--) {
+            long ofSegment = segments.maxTimestamp(i, indexIntervalBytes);
+            if (ofSegment > largest
+                    && segments.baseOffset(i) < startOffset
+                    && firstReaching(ofSegment, startOffset, indexIntervalBytes).isEmpty()) {
+                ofSegment = largestFrom(segments.get(i, indexIntervalBytes), startOffset);
+            }
+            largest = Math.max(largest, ofSegment);
         }
         return largest < 0 ? Optional.empty() : firstReaching(largest, startOffset, indexIntervalBytes);
+    }
+
+    /** For a segment whose largest timestamp is that of a deleted record. */
+    private static long largestFrom(Segment segment, long startOffset) throws IOException {
+        long largest = BatchFormat.NO_TIMESTAMP;
+        HeaderScan headers = segment.headersFrom(segment.positionOf(startOffset));
+        while (headers.next()) {
+            if (headers.header().baseOffset() < startOffset) {
+                largest = largestFrom(segment.readBatch(headers.position()), startOffset);
+            } else if (headers.header().recordCount() > 0) {
+                largest = Math.max(largest, headers.header().maxTimestamp());
+            }
+        }
+        return largest;
+    }
+
+    private static long largestFrom(RecordBatchView batch, long startOffset) {
+        long largest = BatchFormat.NO_TIMESTAMP;
+        try {
+            RecordIterator records = new RecordIterator(batch, UNPACK_BYTES_MAX);
+            while (records.hasNext()) {
+                LogRecord record = records.next();
+                if (record.offset() >= startOffset) {
+                    largest = Math.max(largest, record.timestamp());
+                }
+            }
+            return largest;
+        } catch (MalformedRecordException e) {
+            return batch.maxTimestamp();
+        }
     }
 
     /** The segments from that of {@code startOffset} on. */

@@ -2,7 +2,6 @@ package io.odradek.log.segment;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalLong;
 
 /** The names of a log's files. */
@@ -41,7 +40,8 @@ public final class SegmentFiles {
     private SegmentFiles() {}
 
     public static Path of(Path directory, long offset, String suffix) {
-        return directory.resolve(String.format(Locale.ROOT, "%020d%s", offset, suffix));
+        String digits = Long.toString(offset);
+        return directory.resolve("0".repeat(DIGITS - digits.length()) + digits + suffix);
     }
 
     /** The offset in the name of a file with this suffix; empty for every other file. */

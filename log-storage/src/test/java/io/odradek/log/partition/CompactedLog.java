@@ -102,7 +102,11 @@ final class CompactedLog {
 
     /** What was compacted below the watermark is not truncated by anybody who may not lose it. */
     long cleanedAtMost() {
-        return cleanedAtMost;
+        // That includes the markers of compacted transactions.
+        return decided.entrySet().stream()
+                .filter(one -> one.getKey() < cleanedAtMost)
+                .mapToLong(one -> one.getValue()[1] + 1)
+                .reduce(cleanedAtMost, Math::max);
     }
 
     // ------------------------------------------------------------------ steps

@@ -1,0 +1,77 @@
+package io.odradek.log.clean;
+
+import io.odradek.log.batch.DeliveryHeader;
+import io.odradek.log.batch.MalformedRecordException;
+import io.odradek.log.batch.RawRecords;
+import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.Impatience;
+import io.odradek.log.io.SharedFile;
+import io.odradek.log.segment.DamagedSegmentException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the latest {@code delivery.time} header of a segment before retention deletes it, so that appends need not look at headers.
+ * Handed between the log's shard and an I/O thread; never used by both at once.
+ */
+public final class DeliveryScan {
+    private final Disk disk;
+    private final Path path;
+    private int position;
+    private long latestMs = DeliveryHeader.NONE;
+    private @Nullable IOException failure;
+
+    public DeliveryScan(Disk disk, Path path) {
+        this.disk = disk;
+        this.path = path;
+    }
+
+    /**
+     * Reads one chunk at a time, on an I/O thread if it is called within {@link Impatience#look}.
+     *
+     * @param size of the segment
+     * @param thorough false to stop after the first chunk unless that has such a header
+     */
+    public long latestMs(int size, boolean thorough) throws IOException {
+        while (position < size && (thorough || position == 0 || latestMs != DeliveryHeader.NONE)) {
+            IOException failed = failure;
+            failure = null;
+            if (failed != null) {
+                throw failed;
+            }
+            Impatience.progressed();
+            Impatience.putOff(() -> readChunk(size));
+            readChunk(size);
+        }
+        return latestMs;
+    }
+
+    private void readChunk(int size) {
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            var reader = new SourceReader(path, new SharedFile(file), size);
+            reader.skipTo(position);
+            while (!reader.atEnd() && reader.position() - position < CleanWork.PIECE_BYTES) {
+                note(reader.next());
+            }
+            position = reader.position();
+        } catch (DamagedSegmentException e) {
+            position = size; // Corruption must not keep an expired segment.
+        } catch (IOException e) {
+            failure = e;
+        }
+    }
+
+    private void note(RecordBatchView batch) {
+        try {
+            var records = new RawRecords(batch, KeyScan.UNPACKED_BYTES_MAX);
+            while (records.next()) {
+                latestMs = Math.max(latestMs, records.deliveryTimeMs());
+            }
+        } catch (MalformedRecordException e) {
+            // Share groups do not delay a record that they cannot parse.
+        }
+    }
+}

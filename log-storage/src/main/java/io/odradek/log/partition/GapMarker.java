@@ -1,0 +1,60 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * An empty file {@code OFFSET.gaps}: below that offset, compaction here or on a leader may have left gaps between batches. Recovery
+ * must not take those for corrupt base offsets. Confined to its log.
+ */
+final class GapMarker {
+    private static final String SUFFIX = ".gaps";
+
+    private final LogParts parts;
+    private long below;
+
+    GapMarker(LogParts parts) {
+        this.parts = parts;
+    }
+
+    void found(Path file) {
+        below = Math.max(below, SegmentFiles.offset(file, SUFFIX).orElse(0));
+    }
+
+    /** Whether the batch at {@code found} looks like one at {@code expected} with a flipped bit. */
+    boolean isSuspicious(long expected, long found) {
+        return Long.bitCount(expected ^ found) == 1 && expected >= below;
+    }
+
+    /** The caller syncs the directory before the gaps become part of the log. */
+    void allowBelow(long offset) throws IOException {
+        if (offset <= below) {
+            return;
+        }
+        if (parts.disk.exists(path(below))) {
+            parts.disk.rename(path(below), path(offset));
+        } else {
+            parts.disk.open(path(offset), Disk.Mode.CREATE).close();
+        }
+        below = offset;
+    }
+
+    /** Before a follower appends. The bound doubles, so that copying a whole log waits for only a few fsyncs. */
+    void expect(long expected, long found) throws LogException {
+        if (!isSuspicious(expected, found)) {
+            return;
+        }
+        try {
+            allowBelow(Math.max(found, 2 * found + 1024));
+            parts.disk.syncDirectory(parts.directory);
+        } catch (IOException e) {
+            throw parts.health.failed(e, "prepare an append to");
+        }
+    }
+
+    private Path path(long offset) {
+        return SegmentFiles.of(parts.directory, offset, SUFFIX);
+    }
+}

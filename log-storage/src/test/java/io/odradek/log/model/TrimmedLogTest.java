@@ -1,0 +1,57 @@
+package io.odradek.log.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.TimestampedOffset;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Logs from which DeleteRecords or compaction has removed records. */
+final class TrimmedLogTest {
+
+    @Test
+    void aFollowerCopiesALogThatStartsInsideABatch() throws IOException {
+        var leader = new ScriptedLog();
+        leader.put("a=0", "b=1", "c=2", "d=3", "e=4");
+        leader.log().advanceLogStart(3, leader.nowMs).run();
+        var follower = new ScriptedLog();
+        follower.log().truncateFullyAndStartAt(3);
+        follower.replica.disk.capacity(0);
+        assertThrows(LogException.class, () -> follower.fetch(leader, 1));
+        assertEquals(3, follower.log().logEndOffset());
+        follower.replica.disk.capacity(Long.MAX_VALUE);
+        follower.fetch(leader, 1);
+        assertEquals(List.of("d=3", "e=4"), follower.committed());
+        follower.replica.flush();
+        follower.replica.cutPower(follower.nowMs);
+        assertEquals(List.of("d=3", "e=4"), follower.committed());
+    }
+
+    @Test
+    void theLargestTimestampIsNotThatOfADeletedRecord() throws IOException {
+        var log = new ScriptedLog();
+        log.append(new BatchBuilder().add(90, null, null).add(10, null, null).add(20, null, null));
+        log.log().advanceLogStart(1, log.nowMs).run();
+        assertEquals(Optional.of(new TimestampedOffset(2, 20, 0)), log.log().maxTimestamp());
+    }
+
+    @Test
+    void aGapBeforeTheLastBatchIsNoCorruption() throws IOException {
+        var leader = new ScriptedLog();
+        leader.put("a=1");
+        leader.put("a=2");
+        leader.rollAndClean();
+        var follower = new ScriptedLog();
+        follower.fetch(leader, 1);
+        leader.replica.truncateTo(2);
+        for (ScriptedLog log : List.of(leader, follower)) {
+            log.replica.kill(log.nowMs); // Fails if recovery reports damage.
+            assertEquals(List.of("a=2"), log.committed());
+        }
+    }
+}
