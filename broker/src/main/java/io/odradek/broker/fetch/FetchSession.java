@@ -2,6 +2,7 @@ package io.odradek.broker.fetch;
 
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.PartitionRead;
 import io.odradek.log.io.ColdRead;
@@ -184,6 +185,13 @@ final class FetchSession implements FetchWatch.Subscriber {
                 } else {
                     start(partitions.named(topic.topic(), topic.topicId(), told.partition()), told);
                 }
+                if (isFollower() && CompactionProgress.of(told) > 0) {
+                    tell(
+                            partitions.get(topic.topic(), topic.topicId(), told.partition()),
+                            (replicas, watch) -> replicas.followerCleanedTo(
+                                    watch, told.currentLeaderEpoch(), CompactionProgress.of(told)),
+                            progress);
+                }
                 if (isFollower() && told.logStartOffset() > 0) {
                     tell(
                             partitions.get(topic.topic(), topic.topicId(), told.partition()),
@@ -227,6 +235,13 @@ final class FetchSession implements FetchWatch.Subscriber {
                 case FetchWatch.News.Offsets told -> {
                     if (partition != null) {
                         learn(partition, told.leaderEpoch(), told.highWatermark(), told.logStartOffset());
+                        offsetsDue |= partition.changed;
+                    }
+                }
+                case FetchWatch.News.Compacted told -> {
+                    if (partition != null) {
+                        partition.compacted(told.leaderEpoch(), told.offset());
+                        noteIfUntold(partition);
                         offsetsDue |= partition.changed;
                     }
                 }
@@ -383,8 +398,11 @@ final class FetchSession implements FetchWatch.Subscriber {
             }
             if (read.error() == ErrorCode.NONE) {
                 learn(partition, read.leaderEpoch(), read.highWatermark(), read.logStartOffset());
-                partition.stable(read.lastStableOffset());
-                if (stream != null) {
+                if (stream == null) {
+                    partition.stable(read.lastStableOffset());
+                } else {
+                    partition.compacted(read.leaderEpoch(), read.lastStableOffset());
+                    noteIfUntold(partition);
                     stream.looked(partition);
                 }
             }
@@ -417,6 +435,10 @@ final class FetchSession implements FetchWatch.Subscriber {
 
     private void learn(SessionPartition partition, int leaderEpoch, long highWatermark, long logStart) {
         partition.learn(leaderEpoch, highWatermark, logStart);
+        noteIfUntold(partition);
+    }
+
+    private void noteIfUntold(SessionPartition partition) {
         if (partition.untold() && !partition.changed) {
             partition.changed = true;
             changed.add(partition);

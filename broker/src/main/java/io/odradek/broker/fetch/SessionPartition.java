@@ -99,13 +99,21 @@ final class SessionPartition {
         return highWatermark;
     }
 
-    /** Below it every transaction is decided; -1 for a follower. */
+    /** Below it every transaction is decided; for a follower, how far all replicas have compacted. */
     long lastStableOffset() {
         return lastStableOffset;
     }
 
     void stable(long offset) {
         lastStableOffset = offset;
+    }
+
+    /** For a follower. The offset only rises within a leader epoch. */
+    void compacted(int epoch, long offset) {
+        if (epoch == offsetsEpoch && offset > lastStableOffset) {
+            lastStableOffset = offset;
+            toldWatermark = Long.MIN_VALUE;
+        }
     }
 
     long logStartOffset() {
@@ -187,6 +195,7 @@ final class SessionPartition {
     void learn(int epoch, long newWatermark, long newLogStart) {
         if (epoch > offsetsEpoch) {
             offsetsEpoch = epoch;
+            lastStableOffset = -1;
             highWatermark = newWatermark;
             logStartOffset = newLogStart;
         } else if (epoch == offsetsEpoch) {

@@ -143,6 +143,7 @@ final class AssignedPartitions {
                 upkeep.compaction().configured(assigned.hosted.compaction(), topicSettings.compaction());
                 assigned.hosted.throttle(topicSettings.leaderThrottled(), topicSettings.followerThrottled());
                 assigned.hosted.delay(topicSettings.deliveryDelayMs());
+                assigned.hosted.flushEvery(topicSettings.flushMessages(), topicSettings.flushMs());
             }
         }
         if (assigned.hosted != null) {
@@ -250,6 +251,7 @@ final class AssignedPartitions {
                 upkeep.compaction().configured(hosted.compaction(), assigned.settings.compaction());
                 hosted.throttle(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
                 hosted.delay(assigned.settings.deliveryDelayMs());
+                hosted.flushEvery(assigned.settings.flushMessages(), assigned.settings.flushMs());
                 assume(assigned, hosted);
                 upkeep.checkpoints().queue(hosted);
                 review(key, assigned);

@@ -88,6 +88,7 @@ final class DirectoryMoves implements DirectoryMove.Owner {
     @Override
     public void ended(DirectoryMove move) {
         moves.remove(move.partition().key(), move);
+        move.partition().pauseCompaction(false);
         busy = false;
         next();
     }
@@ -96,6 +97,7 @@ final class DirectoryMoves implements DirectoryMove.Owner {
         @Nullable DirectoryMove move = busy ? null : waiting.poll();
         if (move != null) {
             busy = true;
+            move.partition().pauseCompaction(true);
             move.start();
         }
     }

@@ -27,6 +27,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.BatchRules;
@@ -44,6 +45,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -150,6 +152,10 @@ public final class ReplicaService implements MetadataListener {
                 settings.firstRetentionNanos(),
                 settings.retentionNanos(),
                 () -> service.everywhere(ShardReplicas::retainAll));
+        service.every(
+                TimeUnit.MILLISECONDS.toNanos(
+                        configs.ofThisBroker(ClusterImage.EMPTY, ReplicationKeys.PRODUCER_EXPIRATION_CHECK_MS)),
+                () -> service.everywhere(ShardReplicas::expireProducers));
         service.every(QUARANTINE_CHECK_NANOS, () -> service.store.purgeQuarantine(settings.quarantineRetentionMs()));
         ground.control().execute(service::clean);
         return service;

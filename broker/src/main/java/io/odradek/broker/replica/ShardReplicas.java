@@ -269,6 +269,14 @@ public final class ShardReplicas {
         }
     }
 
+    /** How far a follower has compacted, told between orders. */
+    public void followerCleanedTo(FetchWatch watch, int leaderEpoch, long offset) {
+        @Nullable HostedPartition hosted = partitions.hosted(keyOf(watch));
+        if (hosted != null) {
+            hosted.followerCleanedTo(watch, leaderEpoch, offset);
+        }
+    }
+
     /** Deletes the records below {@code before}, or below the high watermark if it is -1. */
     public void deleteRecords(PartitionKey key, long before, int index, DeletionSink sink) {
         @Nullable AssignedPartition assigned = partitions.get(key);
@@ -380,6 +388,14 @@ public final class ShardReplicas {
         for (AssignedPartition assigned : partitions.all()) {
             if (assigned.hosted != null) {
                 assigned.hosted.retain(() -> assigned.settings.retention());
+                assigned.hosted.expireProducers();
+            }
+        }
+    }
+
+    void expireProducers() {
+        for (AssignedPartition assigned : partitions.all()) {
+            if (assigned.hosted != null) {
                 assigned.hosted.expireProducers();
             }
         }

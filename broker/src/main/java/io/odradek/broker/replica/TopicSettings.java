@@ -12,6 +12,7 @@ import io.odradek.log.batch.Packing;
 import io.odradek.log.batch.TimestampType;
 import io.odradek.log.batch.UpConversion;
 import io.odradek.log.clean.CleanRules;
+import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.Retention;
 import java.util.List;
@@ -31,7 +32,9 @@ record TopicSettings(
         @Nullable CleanRules compaction,
         ThrottledReplicas leaderThrottled,
         ThrottledReplicas followerThrottled,
-        long deliveryDelayMs) {
+        long deliveryDelayMs,
+        long flushMessages,
+        long flushMs) {
 
     /** Reads the effective values for one topic as of one image. */
     record Source(TopicConfigs configs) {
@@ -54,7 +57,9 @@ record TopicSettings(
                     value(image, topic, TopicKeys.SEGMENT_MS),
                     value(image, topic, TopicKeys.INDEX_INTERVAL_BYTES),
                     rules,
-                    configs.ofThisBroker(image, ReplicationKeys.PRODUCER_EXPIRATION_MS));
+                    configs.ofThisBroker(image, ReplicationKeys.PRODUCER_EXPIRATION_MS),
+                    value(image, topic, TopicKeys.SEGMENT_JITTER_MS),
+                    new DeliveryRules(delayMs, value(image, topic, TopicKeys.DELIVERY_TIME_MAX_MS)));
             boolean deletes = cleanup.contains("delete");
             return new TopicSettings(
                     log,
@@ -68,7 +73,9 @@ record TopicSettings(
                     compacted ? compaction(image, topic) : null,
                     ThrottledReplicas.of(value(image, topic, TopicKeys.LEADER_THROTTLED)),
                     ThrottledReplicas.of(value(image, topic, TopicKeys.FOLLOWER_THROTTLED)),
-                    delayMs);
+                    delayMs,
+                    value(image, topic, TopicKeys.FLUSH_MESSAGES),
+                    value(image, topic, TopicKeys.FLUSH_MS));
         }
 
         private CleanRules compaction(ClusterImage image, String topic) {

@@ -150,4 +150,17 @@ class DeleteRecordsTest {
                     delete(client, "state", 0, 0).errorCode());
         }
     }
+
+    @Test
+    void aNewReplicaCopiesALogThatStartsInsideABatch() throws Exception {
+        UUID id = topic(1, Map.of());
+        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+            produce(client, id, 5);
+            assertEquals(3, delete(client, "spool", 0, 3).lowWatermark());
+        }
+        var _ = cluster().start(2);
+        cluster().place(id, 0, List.of(1, 2));
+        cluster().await(id, 0, partition -> partition.isr().contains(2));
+        assertEquals(3, logStart(2, id));
+    }
 }

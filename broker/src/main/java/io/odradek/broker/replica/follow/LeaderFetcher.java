@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.follow;
 
 import io.odradek.broker.net.PeerTransport;
+import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.LogView;
 import io.odradek.broker.replica.partition.ShardTools;
@@ -255,9 +256,13 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
         return FetchRequest.FetchPartition.builder()
                 .partition(key.partition())
                 .currentLeaderEpoch(partition.leaderEpoch())
-                .fetchOffset(replicaLog.logEndOffset())
+                .fetchOffset(
+                        start
+                                ? replicaLog.logEndOffset()
+                                : partition.partition().acknowledgeable())
                 .lastFetchedEpoch(start ? new LogView(replicaLog).latestEpoch() : -1)
                 .logStartOffset(replicaLog.logStartOffset())
+                .highWatermark(CompactionProgress.toRequest(partition.partition()))
                 .partitionMaxBytes(start ? credit.bytesMax(partition) : 0)
                 // What counts here is all that it promises: a leader that syncs waits for no disk that nobody flushes.
                 .flushedOffset(shard.durability().counted(replicaLog.logEndOffset(), replicaLog.flushedOffset()))
@@ -325,11 +330,7 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
         try {
             switch (error) {
                 case NONE -> takeRecords(key, from, data);
-                case OFFSET_OUT_OF_RANGE -> {
-                    partition.restartAt(Math.max(0, data.logStartOffset()));
-                    from.restart();
-                    mention(key);
-                }
+                case OFFSET_OUT_OF_RANGE -> restart(key, from, data);
                 case REPLICA_NOT_AVAILABLE -> {
                     // The leader takes another session for this broker's: one whose first request came late.
                     fresh = true;
@@ -360,6 +361,10 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
             mention(key);
             return;
         }
+        if (partition.missedCompaction(CompactionProgress.of(data))) {
+            restart(key, from, data);
+            return;
+        }
         int size = 0;
         if (data.records() instanceof ByteRecords(var bytes) && bytes.hasRemaining()) {
             size = bytes.remaining();
@@ -374,6 +379,14 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
         }
         credit.count(key, from, size, partition.log().logEndOffset() >= data.highWatermark());
         partition.leaderTold(from.leaderEpoch(), data.highWatermark(), data.logStartOffset());
+        partition.cleanedByAll(CompactionProgress.of(data));
+    }
+
+    /** Empties the log and copies the leader's from its start. */
+    private void restart(PartitionKey key, Followed from, PartitionData data) throws LogException {
+        from.partition().restartAt(Math.max(0, data.logStartOffset()));
+        from.restart();
+        mention(key);
     }
 
     /** Waits for metadata to explain an error, or for a moment. */

@@ -15,10 +15,17 @@ final class Acks {
     private final PartitionReplica replica;
     private final PartitionLog log;
     private final Durability durability;
+    private final FlushSchedule flushes;
     private final OffsetWaiters<AppendBatch.Pending> committed = new OffsetWaiters<>();
     private final OffsetWaiters<AppendBatch.Pending> onDisk = new OffsetWaiters<>();
 
-    Acks(PartitionReplica replica, PartitionLog log, Durability durability) {
+    private final OffsetWaiters<Unflushed> flushedFirst = new OffsetWaiters<>();
+
+    /** With {@code acks=all} it waits for the fsync of {@code flush.messages}, then for the high watermark. */
+    private record Unflushed(long end, AppendBatch.Pending pending) {}
+
+    Acks(PartitionReplica replica, PartitionLog log, Durability durability, FlushSchedule flushes) {
+        this.flushes = flushes;
         this.replica = replica;
         this.log = log;
         this.durability = durability;
@@ -34,7 +41,14 @@ final class Acks {
                 log.logStartOffset(),
                 replica.leader(),
                 replica.leaderEpoch());
-        if (batch.acks() == -1) {
+        if (batch.acks() != 0 && durability == Durability.PAGE_CACHE && last >= flushes.acknowledgeable()) {
+            AppendBatch.Pending pending = batch.await(index, done);
+            if (batch.acks() == 1) {
+                onDisk.add(last + 1, pending);
+            } else {
+                flushedFirst.add(last + 1, new Unflushed(last + 1, pending));
+            }
+        } else if (batch.acks() == -1) {
             if (last < replica.highWatermark()) {
                 batch.answer(index, done);
             } else {
@@ -59,12 +73,20 @@ final class Acks {
         }
     }
 
+    private void awaitCommit(Unflushed waiter) {
+        committed.add(waiter.end, waiter.pending);
+    }
+
     void flushed() {
+        if (!flushedFirst.isEmpty()) {
+            flushedFirst.release(log.flushedOffset(), this::awaitCommit);
+        }
         onDisk.release(log.flushedOffset(), AppendBatch.Pending::succeed);
     }
 
     /** Whether the records stay is another leader's to say. */
     void roleEnded() {
+        flushedFirst.releaseAll(this::awaitCommit);
         failAll(committed, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
         failAll(onDisk, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     }

@@ -106,6 +106,9 @@ public final class FetchWatch {
          * or it may serve more to consumers.
          */
         record Offsets(FetchWatch watch, int leaderEpoch, long highWatermark, long logStartOffset) implements News {}
+
+        /** Every replica has compacted up to {@code offset}. */
+        record Compacted(FetchWatch watch, int leaderEpoch, long offset) implements News {}
     }
 
     /** The replica that is watched. Confined to its shard. */

@@ -10,6 +10,7 @@ import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
+import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.ColdRead;
@@ -65,6 +66,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     private final PartitionReplica replica;
     private final TopicTraffic traffic;
     private final Acks acks;
+    private final FlushSchedule flushes;
     private final RecordDeletions deletions = new RecordDeletions();
     private final Watches watches;
     private final HotTail tail;
@@ -84,6 +86,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     private boolean followerThrottled;
     private boolean inSync;
     private boolean retaining;
+    private boolean joinedLeader;
 
     public HostedPartition(
             ShardTools shard,
@@ -103,7 +106,8 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         this.access = new PartitionAccess(key, topic, replica, log);
         log.whenUnusable(this::unusable);
         this.traffic = shared.traffic().enter(topic);
-        this.acks = new Acks(replica, log, shard.durability());
+        this.flushes = new FlushSchedule(log, shard.loop(), this::flush);
+        this.acks = new Acks(replica, log, shard.durability(), flushes);
         this.tail = new HotTail(shared.recentWrites());
         this.watches = new Watches(
                 this,
@@ -208,6 +212,9 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     void settle() {
         producers.update();
         acks.settle();
+        if (compaction.isEnabled() && replica.isLeader()) {
+            cleanedByAll(log.cleanedTo());
+        }
         if (!deletions.isEmpty() && replica.isLeader()) {
             deletions.reached(replica.lowWatermark());
         }
@@ -367,9 +374,22 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
 
     /** Where answers wait for the disk, what a turn has appended is flushed at its end. */
     private void flushWithTurn() {
-        if (shard.durability() == Durability.SYNC) {
+        if (shard.durability() == Durability.SYNC || flushes.appended()) {
             shard.turn().queueFlush(this);
         }
+    }
+
+    /** Sets {@code flush.messages} and {@code flush.ms}. The sync policy flushes every append anyway. */
+    public void flushEvery(long messages, long intervalMs) {
+        if (shard.durability() == Durability.PAGE_CACHE) {
+            flushes.configure(messages, intervalMs);
+            flushWithTurn();
+        }
+    }
+
+    /** The log end offset that a follower reports as its progress. */
+    public long acknowledgeable() {
+        return flushes.acknowledgeable();
     }
 
     /** Appends what this broker itself keeps in the partition. */
@@ -495,7 +515,11 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         }
         try {
             long start = log.logStartOffset();
-            advanceLogStart(reader.look(() -> log.startUnder(retention, replica.highWatermark(), shard.wallClockMs())));
+            // A cluster that has never had a share group does not pay for reading every expired segment.
+            boolean thorough =
+                    shard.brokers().image().topic(CoordinatorTopics.SHARES).isPresent();
+            advanceLogStart(reader.look(
+                    () -> log.startUnder(retention, replica.highWatermark(), shard.wallClockMs(), thorough)));
             if (log.logStartOffset() > start) {
                 ReplicaReports.retained(access, start);
             }
@@ -681,6 +705,39 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
 
     private void compacted() {
         upkeep.checkpoints().queue(this);
+        shared.progressed().accept(key);
+        settle();
+    }
+
+    /** While the log is copied to another directory: the copy must not get a value and then miss its tombstone. */
+    public void pauseCompaction(boolean paused) {
+        compaction.pause(paused);
+        changed();
+    }
+
+    public void followerCleanedTo(FetchWatch watch, int requestEpoch, long offset) {
+        replica.followerCleanedTo(watch.follower(), watch.brokerEpoch(), requestEpoch, offset);
+        settle();
+    }
+
+    /** See {@link PartitionReplica#advanceCleanedByAll}. */
+    public void cleanedByAll(long offset) {
+        if (replica.advanceCleanedByAll(offset)) {
+            changed();
+            if (replica.isLeader()) {
+                watches.tellCompacted();
+            }
+        }
+    }
+
+    /**
+     * Whether the log that was found on disk ends below what all replicas have compacted, as one from a backup or an earlier assignment
+     * may. The tombstones and markers for its records may be gone. Only the first response after the log was opened counts.
+     */
+    public boolean missedCompaction(long cleanedByAll) {
+        boolean first = !joinedLeader;
+        joinedLeader = true;
+        return first && !inSync && log.logStartOffset() < log.logEndOffset() && log.logEndOffset() < cleanedByAll;
     }
 
     @Override
@@ -698,6 +755,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         roleEnded();
         watches.releaseAll();
         delay.close();
+        flushes.cancel();
         shared.truncations().forget(access);
         compaction.stopSoon();
         commits.whenIdle(() -> compaction.stop(then));

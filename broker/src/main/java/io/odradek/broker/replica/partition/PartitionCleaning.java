@@ -34,6 +34,7 @@ final class PartitionCleaning {
     private boolean stepping;
     private boolean failed;
     private boolean stopped;
+    private boolean paused;
     private long startedAt;
 
     /** Intrusive, of {@link ShardCleaning}: whether it is on its list, and when to look again. */
@@ -63,6 +64,18 @@ final class PartitionCleaning {
         }
     }
 
+    boolean isEnabled() {
+        return rules != null;
+    }
+
+    /** No segment is exchanged while it is paused. */
+    void pause(boolean whether) {
+        paused = whether;
+        if (paused && cleaning != null) {
+            cleaning.cancel();
+        }
+    }
+
     boolean isWanted() {
         return rules != null && !failed && !stopped;
     }
@@ -87,9 +100,10 @@ final class PartitionCleaning {
 
     private CleanPlan.Decision decide(Impatience reader) throws ColdRead {
         CleanRules wanted = rules;
-        if (wanted == null || failed || stopped) {
+        if (wanted == null || failed || stopped || paused) {
             return new CleanPlan.NotYet(CleanPlan.NEVER);
         }
+        partition.log().allowRemovalBelow(partition.replica().cleanedByAll());
         int segments = partition.log().segmentCount();
         try {
             return reader.look(() ->

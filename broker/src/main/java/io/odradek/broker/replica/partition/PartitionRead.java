@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param cold whether the slice may have to come from the disk
  * @param leader the leader as known here, -1 when unknown
  * @param preferredReplica where a consumer should rather read (KIP-392), -1 for here
- * @param lastStableOffset below it every transaction is decided; -1 where nobody needs to know
+ * @param lastStableOffset below it every transaction is decided; for a follower, see {@link CompactionProgress}
  * @param aborted transactions with records in the slice, for who reads committed records only
  */
 public record PartitionRead(

@@ -340,7 +340,7 @@ final class PartitionReads {
                 replica.leader(),
                 replica.leaderEpoch(),
                 preferredReplica,
-                order.watch().isFollower() ? -1 : lastStable(),
+                order.watch().isFollower() ? CompactionProgress.toResponse(replica) : lastStable(),
                 found.aborted);
     }
 }

@@ -71,7 +71,7 @@ final class ReplicaReports {
 
     static void restart(PartitionAccess partition, long before, long offset) {
         LOG.warn(
-                "Restarted {}-{} at offset {} (it ended at {}): the leader, broker {}, has nothing" + " older.",
+                "Restarted {}-{} at offset {} (it ended at {}): the leader, broker {}, no longer has the records that follow.",
                 partition.topic(),
                 partition.key().partition(),
                 offset,

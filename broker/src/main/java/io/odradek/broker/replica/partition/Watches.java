@@ -158,6 +158,20 @@ final class Watches {
         }
     }
 
+    /** Tells followers how far all replicas have compacted. */
+    void tellCompacted() {
+        for (FetchWatch watch : watches) {
+            if (watch.isFollower()) {
+                turn.tell(
+                        watch.subscriber(),
+                        new FetchWatch.News.Compacted(
+                                watch,
+                                partition.replica().leaderEpoch(),
+                                partition.replica().cleanedByAll()));
+            }
+        }
+    }
+
     private void tellOffsets(FetchWatch watch) {
         watch.toldWatermark = partition.replica().highWatermark();
         turn.tell(

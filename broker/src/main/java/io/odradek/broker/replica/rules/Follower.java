@@ -10,6 +10,7 @@ final class Follower {
     private long flushed = UNKNOWN;
     private boolean inIsr;
     private boolean sharesLog;
+    private long cleanedTo;
 
     /** Where its log starts, as its incarnation {@link #logStartEpoch} told. */
     private long logStart;
@@ -87,12 +88,22 @@ final class Follower {
     void partsFromLog(long epoch) {
         brokerEpoch = epoch;
         sharesLog = false;
+        cleanedTo = 0;
         logEnd = UNKNOWN;
         flushed = UNKNOWN;
     }
 
     boolean sharesLog(long epoch) {
         return sharesLog && epoch == brokerEpoch;
+    }
+
+    void cleanedTo(long offset) {
+        cleanedTo = offset;
+    }
+
+    /** How far it has compacted; 0 until its log was compared with the leader's. */
+    long cleanedTo() {
+        return sharesLog ? cleanedTo : 0;
     }
 
     void logStart(long epoch, long offset) {

@@ -220,6 +220,21 @@ final class LeaderReplica {
         return least;
     }
 
+    void followerCleanedTo(int id, long brokerEpoch, long offset) {
+        @Nullable Follower follower = follower(id);
+        if (follower != null && !follower.isOld(brokerEpoch)) {
+            follower.cleanedTo(offset);
+        }
+    }
+
+    long cleanedByAll(long ownCleanedTo) {
+        long least = ownCleanedTo;
+        for (Follower follower : followers) {
+            least = Math.min(least, follower.cleanedTo());
+        }
+        return least;
+    }
+
     int readReplica(long offset, IntPredicate candidates) {
         @Nullable Follower best = null;
         for (Follower follower : followers) {

@@ -23,6 +23,7 @@ public final class PartitionReplica {
     private int partitionEpoch = -1;
     private int leader = PartitionImage.NO_LEADER;
     private long highWatermark;
+    private long cleanedByAll;
     private boolean inSync;
     private int uncleanLeaderEpoch;
     private @Nullable LeaderReplica leading;
@@ -336,6 +337,33 @@ public final class PartitionReplica {
         return true;
     }
 
+    /** A follower reports how far it has compacted; only the leader of that epoch takes note. */
+    public void followerCleanedTo(int follower, long brokerEpoch, int requestEpoch, long offset) {
+        if (leading != null && requestEpoch == leaderEpoch) {
+            leading.followerCleanedTo(follower, brokerEpoch, offset);
+        }
+    }
+
+    /**
+     * Every assigned replica, in sync or not, has compacted its log up to this offset, so none holds a record that a tombstone or marker
+     * below it covers. That stays true under later leaders and for added replicas, which copy from these.
+     */
+    public long cleanedByAll() {
+        return cleanedByAll;
+    }
+
+    /**
+     * Returns whether {@link #cleanedByAll} rose.
+     *
+     * @param offset on a leader, how far it has compacted; on a follower, the leader's {@link #cleanedByAll}
+     */
+    public boolean advanceCleanedByAll(long offset) {
+        long before = cleanedByAll;
+        cleanedByAll =
+                Math.max(before, Math.min(highWatermark, leading == null ? offset : leading.cleanedByAll(offset)));
+        return cleanedByAll > before;
+    }
+
     /** Whether there was an unclean election after this log's last record was written. */
     public boolean predatesUncleanElection() {
         return uncleanLeaderEpoch > Math.max(0, log.latestEpoch());
@@ -363,6 +391,7 @@ public final class PartitionReplica {
     public long truncated() {
         long lost = Math.max(0, highWatermark - log.logEndOffset());
         highWatermark = withinLog(highWatermark);
+        cleanedByAll = Math.min(cleanedByAll, highWatermark);
         return lost;
     }
 }

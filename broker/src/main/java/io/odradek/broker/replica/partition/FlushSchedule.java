@@ -1,0 +1,62 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.shard.Shard;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** {@code flush.messages} and {@code flush.ms} of one replica under the page-cache policy. Confined to its shard. */
+final class FlushSchedule {
+    /** A longer interval has no effect, because every log is checkpointed once a minute. */
+    private static final long INTERVAL_MAX_MS = 3_600_000;
+
+    private final PartitionLog log;
+    private final Shard shard;
+    private final Runnable flush;
+    private long messages = Long.MAX_VALUE;
+    private long intervalMs = Long.MAX_VALUE;
+    private Shard.@Nullable Timer timer;
+
+    FlushSchedule(PartitionLog log, Shard shard, Runnable flush) {
+        this.log = log;
+        this.shard = shard;
+        this.flush = flush;
+    }
+
+    void configure(long newMessages, long newIntervalMs) {
+        if (newIntervalMs != intervalMs) {
+            cancel();
+        }
+        messages = newMessages;
+        intervalMs = newIntervalMs;
+    }
+
+    /** How far the replica may acknowledge: fewer than {@code flush.messages} acknowledged records are ever unflushed. */
+    long acknowledgeable() {
+        long flushed = Math.max(log.flushedOffset(), log.logStartOffset());
+        return log.logEndOffset() - flushed < messages ? log.logEndOffset() : flushed;
+    }
+
+    /** Call it after an append. Returns whether to flush now; otherwise the timer runs, if there is an interval. */
+    boolean appended() {
+        if (intervalMs == 0 || acknowledgeable() < log.logEndOffset()) {
+            return true;
+        }
+        if (timer == null && intervalMs <= INTERVAL_MAX_MS) {
+            timer = shard.schedule(
+                    () -> {
+                        timer = null;
+                        flush.run();
+                    },
+                    TimeUnit.MILLISECONDS.toNanos(intervalMs));
+        }
+        return false;
+    }
+
+    void cancel() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+}
