@@ -16,11 +16,17 @@ public final class ProducerTail {
      * Where the log last heard of a producer, anywhere.
      *
      * @param lastOffset of its last batch in that epoch; -1 when only a marker told of the epoch
+     * @param lastMarker no marker that changed its epoch comes after this offset
      */
-    public record Last(short epoch, long lastOffset) {}
+    public record Last(short epoch, long lastOffset, long lastMarker) {
+        public Last(short epoch, long lastOffset) {
+            this(epoch, lastOffset, -1);
+        }
+    }
 
     private final Map<Long, Last> known;
     private final Map<Long, Long> scanned = new HashMap<>();
+    private final Map<Long, Long> scannedWithMarkers = new HashMap<>();
 
     /**
      * @param known by producer id; others are forgotten
@@ -36,12 +42,16 @@ public final class ProducerTail {
     /** A scan begins. */
     void clear() {
         scanned.clear();
+        scannedWithMarkers.clear();
     }
 
     /** The scan has come to this batch. */
     void add(RecordBatchView batch) {
-        if (batch.hasProducerId() && !batch.isControl()) {
-            scanned.put(batch.producerId(), batch.lastOffset());
+        if (knows(batch.producerId())) {
+            scannedWithMarkers.put(batch.producerId(), batch.lastOffset());
+            if (!batch.isControl()) {
+                scanned.put(batch.producerId(), batch.lastOffset());
+            }
         }
     }
 
@@ -55,13 +65,18 @@ public final class ProducerTail {
         if (last == null) {
             return false;
         }
+        boolean continues = Math.max(last.lastOffset, last.lastMarker) >= to;
         if (batch.isControl()) {
-            return last.lastOffset < 0 && last.epoch == batch.producerEpoch();
+            // A marker may be all that shows the producer's epoch (KIP-890).
+            return (last.lastOffset < 0 && last.epoch == batch.producerEpoch())
+                    || (continues
+                            && scannedWithMarkers.getOrDefault(batch.producerId(), batch.lastOffset())
+                                    == batch.lastOffset());
         }
         Long scannedLast = scanned.get(batch.producerId());
         // One that was not met in the scan and has gone on since may have ended with any.
         return scannedLast != null
                 ? scannedLast == batch.lastOffset()
-                : last.lastOffset == batch.lastOffset() || last.lastOffset >= to;
+                : last.lastOffset == batch.lastOffset() || continues;
     }
 }

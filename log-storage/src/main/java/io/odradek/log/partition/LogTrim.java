@@ -116,11 +116,20 @@ final class LogTrim {
 
     /** See {@link PartitionLog#truncateFullyAndStartAt}. */
     void truncateFullyAndStartAt(long offset) throws LogException {
+        restart(offset, offset);
+    }
+
+    /** Empties the log: its segment begins at {@code offset}, and it is readable from {@code start}. */
+    private void restart(long offset, long start) throws LogException {
         parts.health.requireUsable();
         try {
             begin(offset);
             parts.ticket.throwAway();
-            parts.startMarker.clear();
+            if (start > offset) {
+                parts.startMarker.advance(start, parts.startMarker.generation());
+            } else {
+                parts.startMarker.clear();
+            }
             boolean several = parts.segments.count() > 1;
             Segment last = parts.segments.active();
             boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();
@@ -142,6 +151,7 @@ final class LogTrim {
             parts.segments.add(Segment.create(parts.disk, parts.directory, offset, interval()));
             parts.producers.clear();
             parts.offsets.restartedAt(offset);
+            parts.offsets.startedAt(start);
         } catch (IOException e) {
             throw parts.health.failedForGood(e, "restart");
         }
@@ -149,14 +159,7 @@ final class LogTrim {
 
     /** Lets an empty log take a batch that begins at {@code base}, below its start. The start stays, also after a crash. */
     void makeRoomBelowStart(long base) throws LogException {
-        long start = parts.offsets.logStart();
-        truncateFullyAndStartAt(base);
-        try {
-            parts.startMarker.createIfAbsent(start);
-        } catch (IOException e) {
-            throw parts.health.failedForGood(e, "restart");
-        }
-        parts.offsets.startedAt(start);
+        restart(base, parts.offsets.logStart());
     }
 
     /** See {@link PartitionLog#advanceLogStart}. */

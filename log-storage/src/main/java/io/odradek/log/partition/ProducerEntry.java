@@ -36,6 +36,7 @@ final class ProducerEntry {
     private int coordinatorEpoch = -1;
     private long transactionStart = -1;
     private long lastSeenMs;
+    private long lastMarker = -1;
 
     /** Of a producer that may have written before what is known of it. */
     ProducerEntry(long producerId, short epoch) {
@@ -158,6 +159,15 @@ final class ProducerEntry {
         if (transactionStart >= end) {
             transactionStart = -1;
         }
+    }
+
+    /** None of its markers comes after this offset. */
+    long lastMarker() {
+        return lastMarker;
+    }
+
+    void lastMarker(long offset) {
+        lastMarker = offset;
     }
 
     void seen(long nowMs) {

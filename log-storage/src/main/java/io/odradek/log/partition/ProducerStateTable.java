@@ -162,6 +162,7 @@ final class ProducerStateTable {
         ProducerEntry entry = entries.computeIfAbsent(id, _ -> new ProducerEntry(id, batch.producerEpoch()));
         entry.epoch(batch.producerEpoch());
         entry.coordinatorEpoch(marker.coordinatorEpoch());
+        entry.lastMarker(lastMarker);
         entry.seen(nowMs);
         long start = entry.transactionStart();
         if (start < 0) {
@@ -210,6 +211,11 @@ final class ProducerStateTable {
     /** All entries are back as of {@code offset}; what markers came before it is not known. */
     void restoredAt(long offset) {
         lastMarker = offset - 1;
+        for (ProducerEntry entry : entries.values()) {
+            if (entry.lastOffset() < 0) {
+                entry.lastMarker(lastMarker);
+            }
+        }
     }
 
     /** Forgets producers not heard of for so long, unless a transaction of theirs is open. */
@@ -257,7 +263,8 @@ final class ProducerStateTable {
     /** What compaction must not take away. */
     ProducerTail tail() {
         Map<Long, ProducerTail.Last> last = new HashMap<>();
-        entries.forEach((id, entry) -> last.put(id, new ProducerTail.Last(entry.epoch(), entry.lastOffset())));
+        entries.forEach((id, entry) ->
+                last.put(id, new ProducerTail.Last(entry.epoch(), entry.lastOffset(), entry.lastMarker())));
         return new ProducerTail(last);
     }
 

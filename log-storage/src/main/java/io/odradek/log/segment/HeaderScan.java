@@ -21,7 +21,7 @@ public final class HeaderScan {
     private final DiskFile file;
     private final @Nullable SharedFile ofSegment;
     private final long end;
-    private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
+    private final ByteBuffer chunk;
     private final RecordBatchView header = new RecordBatchView();
     private long chunkStart;
     private long position;
@@ -41,7 +41,7 @@ public final class HeaderScan {
         this.ofSegment = ofSegment;
         this.next = start;
         this.end = end;
-        chunk.limit(0);
+        this.chunk = ByteBuffer.allocate(Math.clamp(end - start, 0, CHUNK)).limit(0);
     }
 
     /** Moves to the next whole batch that ends by the scan's end; false if there is none. */

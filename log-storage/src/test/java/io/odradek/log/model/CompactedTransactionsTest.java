@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.io.SimulatedCrash;
 import java.io.IOException;
@@ -40,7 +42,9 @@ final class CompactedTransactionsTest {
         var log = abortInsideAnOpenTransaction(1);
         log.replica.flush();
         log.end(1, true);
-        assertFalse(log.cleanUnflushed(100) && log.cleanUnflushed(100) && log.cleanUnflushed(100));
+        assertTrue(log.cleanUnflushed(100));
+        assertTrue(log.cleanUnflushed(100), "finds that it must wait");
+        assertFalse(log.cleanUnflushed(100));
         assertEquals(List.of("a=2", "x=committed"), log.committed());
         assertTrue(log.clean(100));
         assertEquals(5, log.log().cleanedTo());
@@ -146,5 +150,21 @@ final class CompactedTransactionsTest {
         log.rollAndClean();
         log.rollAndClean();
         assertEquals(List.of("b=1"), log.committed());
+    }
+
+    @Test
+    void theMarkerThatBumpedAnEpochStaysWhileLaterBatchesMayBeTruncated() throws IOException {
+        var leader = new ScriptedLog();
+        leader.putInTransaction(1, "x=aborted");
+        leader.log().appendMarker(1, (short) 1, new TransactionMarker(false, 1), 0, leader.nowMs);
+        leader.rollAndClean();
+        leader.roll();
+        leader.append(
+                new BatchBuilder().producer(1, (short) 1, 0).transactional().add(leader.nowMs, null, null));
+        assertTrue(leader.clean(100));
+        leader.replica.truncateTo(4);
+        var follower = new ScriptedLog();
+        follower.fetch(leader, 100);
+        assertEquals(1, follower.log().producers().getFirst().epoch());
     }
 }

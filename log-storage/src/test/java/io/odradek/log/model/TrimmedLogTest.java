@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.clean.DeliveryRules;
+import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.TimestampedOffset;
 import java.io.IOException;
@@ -52,6 +54,25 @@ final class TrimmedLogTest {
         for (ScriptedLog log : List.of(leader, follower)) {
             log.replica.kill(log.nowMs); // Fails if recovery reports damage.
             assertEquals(List.of("a=2"), log.committed());
+        }
+    }
+
+    @Test
+    void aFollowerKeepsAStartInsideABatchWheneverThePowerFails() throws IOException {
+        var leader = new ScriptedLog();
+        leader.put("a=0", "b=1");
+        for (int operation = 1; operation < 60; operation++) {
+            var follower = new ScriptedLog(DeliveryRules.IMMEDIATE, operation);
+            follower.log().truncateFullyAndStartAt(1);
+            follower.replica.flush();
+            follower.replica.crashSoon(operation);
+            try {
+                follower.fetch(leader, 1);
+            } catch (SimulatedCrash expected) {
+                // The power fails now at the latest.
+            }
+            follower.replica.cutPower(follower.nowMs);
+            assertEquals(1, follower.log().logStartOffset());
         }
     }
 }
