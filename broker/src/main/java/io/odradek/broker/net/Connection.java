@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * may become another one ({@link Residence}).
  *
  * <p>Reading stops between two requests while too many are unanswered, while the next one waits for
- * memory ({@link Admission}), while the client does not take its answers, or after it took more than
+ * earlier ones ({@link RequestOrder}) or memory ({@link Admission}), while the client does not take its answers, or after it took more than
  * its share; TCP then makes the client wait.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
@@ -40,6 +40,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final PortContext port;
     private final Peer peer;
     private final Answers answers;
+    private final RequestOrder order = new RequestOrder();
     private final Admission admission;
     private final RequestDispatcher dispatcher;
     private final Residence residence;
@@ -242,7 +243,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         int length = frames.nextLength();
         int apiKey = frames.nextApiKey();
-        return apiKey < 0 || admission.ask(apiKey, length, frames.arrived());
+        return apiKey < 0 || (order.mayStart(apiKey) && admission.ask(apiKey, length, frames.arrived()));
     }
 
     void pause(int milliseconds) {
@@ -270,11 +271,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Takes its place in the order of answers. */
     void begin(Exchange exchange) {
         answers.expect(exchange);
+        order.started(exchange.key);
     }
 
     /** An answer is there; every answer that is next in order leaves. */
     void completed(Exchange exchange) {
         exchange.complete();
+        order.completed(exchange.key);
         ChannelHandlerContext context = ctx;
         if (closed || context == null) {
             Answers.drop(exchange);

@@ -15,6 +15,7 @@ import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.HeartbeatRequest;
 import io.odradek.wire.message.HeartbeatResponse;
 import io.odradek.wire.message.MetadataRequest;
+import io.odradek.wire.message.MetadataResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -213,6 +215,34 @@ final class KafkaPortTest {
         }
         assertTrue(there.size() > count / 2, "only " + there.size() + " went");
         assertTrue(there.size() < count, "all went");
+    }
+
+    @Test
+    void aPipelinedRequestSeesTheEffectsOfEarlierOnes() throws Exception {
+        AtomicInteger completed = new AtomicInteger();
+        var slow = new TestHandler<MetadataRequest>(ApiKey.METADATA, (_, responder) -> {
+            var response =
+                    MetadataResponse.builder().throttleTimeMs(completed.get()).build();
+            shards.shard(0)
+                    .execute(() -> shards.shard(0)
+                            .schedule(
+                                    () -> {
+                                        completed.incrementAndGet();
+                                        responder.reply(response);
+                                    },
+                                    50_000_000));
+        });
+        int port = open(ROOMY, slow, new Heartbeats((_, _, r) -> r.reply(answer(heartbeat(completed.get())))));
+        try (KafkaClient client = new KafkaClient(port)) {
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            all.writeBytes(client.frame(MetadataRequest.builder().build(), 4));
+            all.writeBytes(client.frame(MetadataRequest.builder().build(), 4));
+            all.writeBytes(client.frame(heartbeat(0), 3));
+            client.raw(all.toByteArray());
+            assertEquals(0, ((MetadataResponse) client.receive()).throttleTimeMs());
+            assertEquals(1, ((MetadataResponse) client.receive()).throttleTimeMs());
+            assertEquals(2, ((HeartbeatResponse) client.receive()).throttleTimeMs());
+        }
     }
 
     @Test

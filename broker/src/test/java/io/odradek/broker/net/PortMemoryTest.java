@@ -140,7 +140,8 @@ final class PortMemoryTest {
     void aMemberThatWaitsForItsGroupHoldsNoMemoryAndLosesNothing() throws Exception {
         TestHandler<SyncGroupRequest> sync = parking(ApiKey.SYNC_GROUP);
         int at = open(RECORD_BYTES, 64 << 20, sync);
-        try (KafkaClient client = new KafkaClient(at)) {
+        List<KafkaClient> members = new ArrayList<>();
+        try {
             List<SyncGroupRequest> sent = new ArrayList<>();
             List<Asked> parked = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
@@ -152,7 +153,8 @@ final class PortMemoryTest {
                         .assignments(List.of(
                                 new SyncGroupRequest.SyncGroupRequestAssignment("me", ByteBuffer.wrap(assignment))))
                         .build();
-                client.send(request, 3);
+                members.add(new KafkaClient(at));
+                members.getLast().send(request, 3);
                 sent.add(request);
                 parked.add(next());
             }
@@ -160,7 +162,11 @@ final class PortMemoryTest {
             for (int i = 0; i < 5; i++) {
                 assertEquals(sent.get(i), parked.get(i).request());
                 parked.get(i).responder().reply(SyncGroupResponse.builder().build());
-                client.receive();
+                members.get(i).receive();
+            }
+        } finally {
+            for (KafkaClient member : members) {
+                member.close();
             }
         }
     }
