@@ -12,14 +12,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
  * Creates topics because clients asked about them. Requests for the same topic at the same time
- * cause one creation; the others are told to ask again. Thread-safe.
+ * cause one creation; all of them wait for it. Thread-safe.
  */
 public final class AutoTopics {
     private static final QuietLog REFUSALS = new QuietLog(LoggerFactory.getLogger(AutoTopics.class));
@@ -28,9 +30,12 @@ public final class AutoTopics {
     private static final int AT_ONCE_MAX = 1_000;
     private static final int CONTROLLER_DECIDES = -1;
 
+    /** Retriable. The topic may exist already, and librdkafka fails the records of a known topic that is denied. */
+    private static final ErrorCode NOT_VISIBLE_YET = ErrorCode.LEADER_NOT_AVAILABLE;
+
     private final boolean enabled;
     private final Forwarder forwarder;
-    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+    private final Map<String, CompletableFuture<ErrorCode>> underWay = new ConcurrentHashMap<>();
 
     public AutoTopics(boolean enabled, Forwarder forwarder) {
         this.enabled = enabled;
@@ -48,15 +53,29 @@ public final class AutoTopics {
      */
     void create(RequestContext context, Set<String> names, Consumer<Map<String, ErrorCode>> then) {
         List<String> mine = new ArrayList<>();
+        Map<String, CompletableFuture<ErrorCode>> results = new HashMap<>();
         for (String name : names) {
-            if (underWay.size() < AT_ONCE_MAX && underWay.add(name)) {
+            var result = underWay.computeIfAbsent(name, _ -> {
+                if (underWay.size() >= AT_ONCE_MAX) {
+                    return null;
+                }
                 mine.add(name);
-            }
+                return new CompletableFuture<>();
+            });
+            results.put(name, result == null ? CompletableFuture.completedFuture(NOT_VISIBLE_YET) : result);
         }
-        if (mine.isEmpty()) {
-            then.accept(Map.of());
-            return;
+        var _ = CompletableFuture.allOf(results.values().toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> {
+                    Map<String, ErrorCode> errors = new HashMap<>();
+                    results.forEach((name, result) -> errors.put(name, result.resultNow()));
+                    then.accept(errors);
+                });
+        if (!mine.isEmpty()) {
+            forward(context, mine);
         }
+    }
+
+    private void forward(RequestContext context, List<String> mine) {
         CreateTopicsRequest request = CreateTopicsRequest.builder()
                 .topics(mine.stream()
                         .map(name -> CreatableTopic.builder()
@@ -68,8 +87,10 @@ public final class AutoTopics {
                 .timeoutMs((int) TIMEOUT_MS)
                 .build();
         forwarder.forward(context, request, VERSION, TIMEOUT_MS, outcome -> {
-            mine.forEach(underWay::remove);
-            then.accept(failures(outcome));
+            Map<String, ErrorCode> failures = failures(outcome);
+            for (String name : mine) {
+                Objects.requireNonNull(underWay.remove(name)).complete(failures.getOrDefault(name, NOT_VISIBLE_YET));
+            }
         });
     }
 

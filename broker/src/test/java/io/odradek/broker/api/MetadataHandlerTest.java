@@ -29,6 +29,8 @@ import io.odradek.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -215,8 +217,33 @@ final class MetadataHandlerTest {
         Ask first = Ask.of(handler, 12, named("new"));
         Ask second = Ask.of(handler, 12, named("new"));
         assertEquals(1, transport.forwarded.size());
-        assertEquals(1, second.replies.size());
-        assertTrue(first.replies.isEmpty());
+        ClusterImage before = view.current();
+        view.publish(ImageDelta.between(
+                before, before.apply(11, 1, ImageRecords.topic(Images.topic("new", Images.partition(0, 1, 1))))));
+        created(null, 11);
+        assertEquals(ErrorCode.NONE, firstError(first));
+        assertEquals(ErrorCode.NONE, firstError(second));
+    }
+
+    @Test
+    void aTopicThatMayHaveBeenCreatedIsNotDenied() {
+        Ask lostRace = Ask.of(handler, 12, named("new"));
+        created(ErrorCode.TOPIC_ALREADY_EXISTS, 0);
+        assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(lostRace));
+
+        Ask timedOut = Ask.of(handler, 12, named("new"));
+        transport.forwardAnswers.getLast().completeExceptionally(new TimeoutException());
+        assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(timedOut));
+
+        var _ = Ask.of(
+                handler,
+                12,
+                named(IntStream.range(0, 1_000).mapToObj(i -> "t" + i).toArray(String[]::new)));
+        assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(Ask.of(handler, 12, named("over-the-limit"))));
+    }
+
+    private static ErrorCode firstError(Ask ask) {
+        return error(((MetadataResponse) ask.replies.getFirst()).topics().getFirst());
     }
 
     @Test
