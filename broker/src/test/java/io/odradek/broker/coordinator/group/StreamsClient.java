@@ -138,7 +138,7 @@ final class StreamsClient {
         return names(warmup);
     }
 
-    private List<TaskOffset> offsets(long offset) {
+    List<TaskOffset> offsets(long offset) {
         return Stream.concat(standby.stream(), warmup.stream())
                 .flatMap(ids -> ids.partitions().stream().map(p -> new TaskOffset(ids.subtopologyId(), p, offset)))
                 .toList();

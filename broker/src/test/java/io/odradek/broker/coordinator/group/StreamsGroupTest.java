@@ -103,6 +103,49 @@ final class StreamsGroupTest {
         assertEquals(List.of("0_1", "1_1"), b.active());
     }
 
+    @Test
+    void tasksWithEmptyChangelogsMoveWithinSeconds() {
+        coordinator.metadata(StreamsClient.topics(8, DELAY, "0"));
+        settle(a);
+        for (int second = 0; second < 15; second++) {
+            reportWithoutEndOffset(0);
+        }
+        assertEquals(8, b.active().size());
+        assertEquals(60_000, b.beat().taskOffsetIntervalMs());
+    }
+
+    @Test
+    void aWarmUpWithoutEndOffsetEndsWhenItOnlyFollowsNewRecords() {
+        settle(a);
+        for (int second = 0; second < 30; second++) {
+            reportWithoutEndOffset(second * 50_000L);
+        }
+        assertEquals(List.of("1_1"), b.warmup());
+        assertEquals(1_000, b.beat().taskOffsetIntervalMs());
+        for (int second = 0; second < 7; second++) {
+            reportWithoutEndOffset(1_500_000L + second * 100L);
+        }
+        assertEquals(List.of("0_1", "1_1"), b.active());
+    }
+
+    @Test
+    void aTaskWithoutOffsetLagsByItsEndOffset() {
+        settle(a);
+        b.saying = request -> request.taskOffsets(List.of()).taskEndOffsets(b.offsets(10_001));
+        settle(a, b);
+        assertEquals(List.of("1_1"), b.warmup());
+        b.saying = request -> request.taskOffsets(List.of()).taskEndOffsets(b.offsets(0));
+        settle(a, b);
+        assertEquals(List.of("0_1", "1_1"), b.active());
+    }
+
+    /** One second of what Kafka Streams reports for a task with an empty changelog. */
+    private void reportWithoutEndOffset(long offset) {
+        b.saying = request -> request.taskOffsets(b.offsets(offset)).taskEndOffsets(b.offsets(Long.MAX_VALUE));
+        coordinator.pass(1_000);
+        settle(a, b);
+    }
+
     private void beginWarmUp() {
         settle(a);
         b.lag = 500_000;
@@ -131,7 +174,7 @@ final class StreamsGroupTest {
     void anotherTopologyWaitsUntilTheGroupIsEmpty() {
         settle(a);
         b.saying = request -> request.topology(StreamsSamples.topology(StreamsSamples.splitter("t")));
-        assertEquals(ErrorCode.STREAMS_INVALID_TOPOLOGY_EPOCH, b.error());
+        assertEquals(ErrorCode.INVALID_REQUEST, b.error());
         coordinator.pass(45_000);
         assertEquals(ErrorCode.NONE, b.error());
         assertEquals(List.of("0_0", "0_1"), b.active());

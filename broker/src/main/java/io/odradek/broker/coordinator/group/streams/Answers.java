@@ -27,18 +27,20 @@ record Answers(StreamsSettings settings, Targets targets, TopologyDescriptions d
         Layout layout = group.layout(image);
         Tuning tuning = Tuning.of(settings, image, group.groupId());
         Endpoints endpoints = group.endpoints(image);
+        int intervalMaxMs = group.hearsay().progressOf(member.id()).hasWarmupWithUnknownLag(member.target())
+                ? Progress.PROBE_INTERVAL_MS
+                : Integer.MAX_VALUE;
         var answer = StreamsGroupHeartbeatResponse.builder()
                 .memberId(member.id())
                 .memberEpoch(member.epoch())
-                .heartbeatIntervalMs(intervalMs(group, member, layout, image))
-                .taskOffsetIntervalMs(settings.offsetInterval().of(image, group.groupId()))
+                .heartbeatIntervalMs(Math.min(intervalMaxMs, intervalMs(group, member, layout, image)))
+                .taskOffsetIntervalMs(
+                        Math.min(intervalMaxMs, settings.offsetInterval().of(image, group.groupId())))
                 .status(statuses(group, member, layout, version >= 1 ? tuning.tags() : List.of()))
                 .endpointInformationEpoch(endpoints.epoch());
         if (version >= 1) {
             answer.acceptableRecoveryLag(tuning.recoveryLag())
                     .topologyDescriptionRequired(descriptions.asks(group, at));
-        } else {
-            answer.acceptableRecoveryLagLegacy(Math.clamp(tuning.recoveryLag(), 0, Integer.MAX_VALUE));
         }
         if (withTasks) {
             Assignment assigned = member.holding().assigned();

@@ -24,6 +24,7 @@ final class HeartbeatRules {
         require(!request.groupId().isBlank(), "a group id");
         require(!request.memberId().isBlank(), "a member id");
         require(request.instanceId() == null || !request.instanceId().isBlank(), "an instance id or none");
+        require(request.rackId() == null || !request.rackId().isBlank(), "a rack id or none");
         require(epoch >= Holding.AWAY, "an epoch of -2 or more");
         require(epoch != Holding.AWAY || request.instanceId() != null, "an instance id to leave for a while");
         require(
@@ -33,7 +34,6 @@ final class HeartbeatRules {
         require(request.clientTags() == null || request.clientTags().size() <= TAGS_MAX, "fewer client tags");
         if (epoch == Holding.JOINING) {
             require(request.rebalanceTimeoutMs() > 0, "a rebalance timeout to join");
-            require(request.processId() != null, "a process id to join");
             require(Assignment.NONE.equals(owned(request)), "empty lists of tasks to join");
             require(request.topology() != null && request.topology().epoch() >= 0, "a topology to join");
         } else {

@@ -27,6 +27,13 @@ record Holding(
         return new Holding(AWAY, epoch, assigned, Assignment.NONE, waits, Map.of());
     }
 
+    /** Of a member that joins again: it has no tasks and waits for its target. */
+    Holding rejoined() {
+        return epoch == AWAY
+                ? NOTHING
+                : new Holding(epoch, previousEpoch, Assignment.NONE, Assignment.NONE, true, Map.of());
+    }
+
     boolean isSettledAt(int targetEpoch) {
         return epoch == targetEpoch && !waits && revoking.isEmpty();
     }

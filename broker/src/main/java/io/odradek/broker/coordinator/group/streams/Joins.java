@@ -9,7 +9,6 @@ import io.odradek.broker.coordinator.group.shared.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.Effects;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -50,14 +49,16 @@ final class Joins {
                     "Group %s has %d members, which is group.streams.max.size."
                             .formatted(group.groupId(), group.size()));
         }
-        var profile = HeartbeatRules.profile(Member.blank(id).profile(), from, request);
+        var profile = HeartbeatRules.profile(
+                (former == null || !former.id().equals(id) ? Member.blank(id) : former).profile(), from, request);
         at.append(StreamsRecords.profile(group.groupId(), id, profile));
         if (former == null) {
             return new Joined(group, true);
         }
         // Who joins has nothing, whatever it had; its target is still its own.
         if (former.id().equals(id)) {
-            at.append(StreamsRecords.holding(group.groupId(), id, Holding.NOTHING));
+            at.append(
+                    StreamsRecords.holding(group.groupId(), id, former.holding().rejoined()));
         } else {
             at.append(StreamsRecords.target(group.groupId(), id, former.target()));
             sessions.erase(group, former.id(), at);
@@ -94,7 +95,7 @@ final class Joins {
                 throw new GroupException(
                         ErrorCode.GROUP_ID_NOT_FOUND,
                         "Group %s is in use as a %s group. Stop its members first, or take another application.id."
-                                .formatted(groupId, found.type().shown().toLowerCase(Locale.ROOT)));
+                                .formatted(groupId, found.type().shown()));
             }
             removal.accept(found, at.out());
         }

@@ -32,8 +32,9 @@ record Member(String id, StreamsGroupMemberMetadataValue profile, Assignment tar
         return holding.epoch();
     }
 
+    /** A member without a process id counts as a process of its own. */
     String process() {
-        return profile.processId();
+        return profile.processId().isEmpty() ? id : profile.processId();
     }
 
     Map<String, String> tags() {

@@ -19,9 +19,17 @@ final class Progress {
     /** The least lag that a warm-up has had, and since when. */
     private record Best(long lag, long sinceMs) {}
 
+    /** The offset of a warm-up with unknown lag when it last advanced at the speed of a restoration. */
+    private record Position(long offset, long sinceMs) {}
+
+    /** How often a member reports while the lag of a warm-up is unknown. */
+    static final int PROBE_INTERVAL_MS = 1_000;
+
+    private static final int IDLE_MS = 5 * PROBE_INTERVAL_MS;
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     private final Map<Task, Best> warmups = new HashMap<>();
+    private final Map<Task, Position> positions = new HashMap<>();
     private final Set<Task> stalled = new HashSet<>();
     private SortedMap<Task, Long> offsets = new TreeMap<>();
     private SortedMap<Task, Long> ends = new TreeMap<>();
@@ -47,11 +55,15 @@ final class Progress {
     }
 
     /** A warm-up that has not gained for {@code patienceMs} is waited for no longer. */
-    void watch(Assignment target, long nowMs, long patienceMs) {
+    void watch(Assignment target, long nowMs, long patienceMs, long recoveryLag) {
         Set<Task> warming = target.in(Role.WARMUP).collect(Collectors.toSet());
         warmups.keySet().retainAll(warming);
+        positions.keySet().retainAll(warming);
         stalled.clear();
         for (Task task : warming) {
+            if (hasStoppedRestoring(task, nowMs, recoveryLag)) {
+                stalled.add(task);
+            }
             Best best = warmups.get(task);
             if (best == null || lag(task) < best.lag()) {
                 warmups.put(task, new Best(lag(task), nowMs));
@@ -61,14 +73,39 @@ final class Progress {
         }
     }
 
+    /**
+     * Kafka Streams learns a changelog's end offset from the records that it restores. It reports none for a task with a
+     * changelog that is empty or was restored before, so there only the task's own offset shows when it has caught up.
+     */
+    private boolean hasStoppedRestoring(Task task, long nowMs, long recoveryLag) {
+        if (lag(task) != UNKNOWN || !(offsets.containsKey(task) || ends.containsKey(task))) {
+            positions.remove(task);
+            return false;
+        }
+        Position last = positions.get(task);
+        if (last == null || offset(task) - last.offset() > recoveryLag) {
+            positions.put(task, new Position(offset(task), nowMs));
+            return false;
+        }
+        return nowMs - last.sinceMs() >= IDLE_MS;
+    }
+
+    boolean hasWarmupWithUnknownLag(Assignment target) {
+        return target.in(Role.WARMUP).anyMatch(task -> lag(task) == UNKNOWN);
+    }
+
     boolean isWarm(Task task, long recoveryLag) {
         return lag(task) <= recoveryLag || stalled.contains(task);
     }
 
     private long lag(Task task) {
-        Long offset = offsets.get(task);
+
         long end = ends.getOrDefault(task, UNKNOWN);
-        return offset == null || end == UNKNOWN || end < 0 ? UNKNOWN : end - Math.max(offset, 0);
+        return end == UNKNOWN || end < 0 ? UNKNOWN : end - offset(task);
+    }
+
+    private long offset(Task task) {
+        return Math.max(offsets.getOrDefault(task, 0L), 0);
     }
 
     /** Older clients never do, and nobody would learn that they are warm. */

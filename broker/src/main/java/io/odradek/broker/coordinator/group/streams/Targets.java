@@ -63,8 +63,8 @@ final class Targets {
         // Long enough for two reports, each of which waits for a heartbeat.
         long patienceMs = 2L * settings.offsetInterval().of(at.image(), groupId)
                 + 2L * settings.heartbeatInterval().of(at.image(), groupId);
-        progress.watch(member.target(), at.now().monotonicMs(), patienceMs);
         long recoveryLag = Tuning.of(settings, at.image(), groupId).recoveryLag();
+        progress.watch(member.target(), at.now().monotonicMs(), patienceMs, recoveryLag);
         return member.target().in(Role.WARMUP).anyMatch(task -> progress.isWarm(task, recoveryLag));
     }
 

@@ -92,10 +92,9 @@ final class TopologyRules {
      */
     static void checkSame(String groupId, Topology running, Topology brought) {
         if (!running.value().equals(brought.value())) {
+            check(brought);
             throw new GroupException(
-                    brought.epoch() < running.epoch()
-                            ? ErrorCode.STREAMS_TOPOLOGY_FENCED
-                            : ErrorCode.STREAMS_INVALID_TOPOLOGY_EPOCH,
+                    brought.epoch() < running.epoch() ? ErrorCode.STREAMS_TOPOLOGY_FENCED : ErrorCode.INVALID_REQUEST,
                     "The members of group " + groupId + " run another topology. Stop them all before this one"
                             + " starts, or give it another application.id.");
         }
