@@ -47,7 +47,7 @@ public final class TransactionCoordinator implements ReplicatedState {
     private static final class Entry {
         Transaction now;
 
-        /** Whose place the producer took with its last InitProducerId: its answer may get lost. */
+        /** The producer's epoch before its own last InitProducerId or EndTxn, whose response may be lost. */
         Producer before = Producer.NONE;
 
         /** Partitions of the ending transaction that have no marker yet. */
@@ -266,12 +266,14 @@ public final class TransactionCoordinator implements ReplicatedState {
                 return Identity.refused(ErrorCode.PRODUCER_FENCED);
             }
             fence(id, entry, now, out);
+            // The abort took a new epoch, which must not fence the retry of this request.
+            entry.before = begins ? Producer.NONE : claimed;
             return Identity.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
         }
-        if (repeated) {
+        if (repeated && entry.now.state() == TransactionState.EMPTY) {
             return new Identity(ErrorCode.NONE, current);
         }
-        Producer next = current.next();
+        Producer next = repeated ? current : current.next();
         if (current.isExhausted()) {
             if (newId.isEmpty()) {
                 return NEEDS_PRODUCER_ID;
@@ -403,6 +405,7 @@ public final class TransactionCoordinator implements ReplicatedState {
                     case Ending.NeedsProducerId() -> NEEDS_PRODUCER_ID;
                     case Ending.Decided(Transaction next, Producer answer) -> {
                         end(id, entry, next, now, out);
+                        entry.before = newEpoch ? by : Producer.NONE;
                         yield new Identity(ErrorCode.NONE, answer);
                     }
                 });

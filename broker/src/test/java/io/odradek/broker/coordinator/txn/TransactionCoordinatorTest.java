@@ -217,4 +217,26 @@ final class TransactionCoordinatorTest {
         coordinator.failOver();
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING, coordinator.add(ID, first, 1, "t", 1));
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aProducerThatReinitializesDuringItsTransactionIsNotFenced(int version) {
+        Producer first = write(begin(), version);
+        assertEquals(
+                ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.take(ID, first).error());
+        assertTrue(!coordinator.mark().commit());
+        assertEquals(first.next(), coordinator.take(ID, first).producer());
+        write(first.next(), version);
+        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.take(ID, first).error());
+    }
+
+    @Test
+    void aProducerThatMissedTheResponseToEndTxnCanReinitializeUntilItIsReplaced() {
+        Producer first = write(begin(), 2);
+        coordinator.end(ID, first, true, 2);
+        coordinator.mark();
+        assertEquals(first.next(), coordinator.take(ID, first).producer());
+        begin();
+        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.take(ID, first).error());
+    }
 }
