@@ -46,7 +46,7 @@ final class Administration {
     }
 
     private static Set<String> lowerCase(List<String> filter) {
-        return filter.stream().map(s -> s.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        return filter.stream().map(s -> s.strip().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     }
 
     private static boolean passes(Set<String> filter, String shown) {

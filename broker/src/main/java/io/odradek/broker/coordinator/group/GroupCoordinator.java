@@ -16,6 +16,7 @@ import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.GroupMemory;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
+import io.odradek.broker.coordinator.group.shared.GroupType;
 import io.odradek.broker.coordinator.group.shared.Groups;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.group.streams.StreamsGroup;
@@ -73,6 +74,9 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
 
     /** From this version on a commit can say the epoch of a member of the consumer protocol. */
     private static final short COMMIT_TELLS_EPOCH = 9;
+
+    /** The first TxnOffsetCommit with GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH. */
+    private static final int TXN_COMMIT_HAS_EXACT_ERRORS = 6;
 
     private final GroupMemory memory;
     private final RecordCharges charges;
@@ -202,6 +206,7 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, Now now, Effects out) {
         step(to, out, why -> ClassicProtocol.joinRefusal(from, request, why), effects -> {
             checkGroupId(request.groupId());
+            classic.checkSession(request);
             groups.checkJoin(
                     request.groupId(), request.memberId(), request.groupInstanceId(), request.size(from.apiVersion()));
             Group group = groups.find(request.groupId());
@@ -224,7 +229,6 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             ReplyTo<JoinGroupResponse> to,
             Now now,
             Effects effects) {
-        classic.checkSession(request);
         group.tombstones().forEach(effects::append);
         ClassicGroup successor = classic.create(group.groupId(), now);
         classic.joinGroup(successor, from, request, to, now, effects);
@@ -293,7 +297,7 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     public void offsetCommit(
             RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, Now now, Effects out) {
         step(to, out, why -> OffsetCommits.refusal(request, why), effects -> {
-            Group group = committing(from, request, now);
+            Group group = committing(from.apiVersion() >= COMMIT_TELLS_MISSING_GROUP, request, now);
             group.checkOffsetCommit(request, from.apiVersion());
             if (group instanceof ClassicGroup it) {
                 classic.heardOf(it, request.memberId(), now);
@@ -306,12 +310,13 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     public void transactionalCommit(
             RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, Now now, Effects out) {
         try {
-            Group group = committing(from, request, now);
+            boolean exactErrors = from.apiVersion() >= TXN_COMMIT_HAS_EXACT_ERRORS;
+            Group group = committing(exactErrors, request, now);
             boolean claimsMembership = request.generationIdOrMemberEpoch() >= 0
                     || !request.memberId().isEmpty()
                     || request.groupInstanceId() != null;
-            if (claimsMembership) {
-                checkWithin(group, request);
+            if (claimsMembership || group.type() == GroupType.SHARE) {
+                checkWithin(group, request, exactErrors);
             }
             // Not replayed: whether it counts is known when the transaction ends.
             out.reply(to, commits.commit(request, now, out));
@@ -321,11 +326,11 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     }
 
     /** In the errors that producers know. */
-    private static void checkWithin(Group group, OffsetCommitRequest request) {
+    private static void checkWithin(Group group, OffsetCommitRequest request, boolean exactErrors) {
         try {
             group.checkOffsetCommit(request, COMMIT_TELLS_EPOCH);
         } catch (GroupException refused) {
-            if (refused.error() == ErrorCode.STALE_MEMBER_EPOCH) {
+            if (refused.error() == ErrorCode.STALE_MEMBER_EPOCH && !exactErrors) {
                 throw new GroupException(ErrorCode.ILLEGAL_GENERATION, String.valueOf(refused.getMessage()));
             }
             // Of the right generation, which is only not assigned yet: it may end what it has begun.
@@ -336,7 +341,7 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     }
 
     /** Who commits without being a member needs no group to be there. */
-    private Group committing(RequestOrigin from, OffsetCommitRequest request, Now now) {
+    private Group committing(boolean reportsMissingGroup, OffsetCommitRequest request, Now now) {
         Group group = groups.find(request.groupId());
         if (group != null) {
             memory.checkCommit(request.groupId(), false, commits.growthBytes(request, offsets));
@@ -347,9 +352,7 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             return classic.create(request.groupId(), now);
         }
         throw new GroupException(
-                from.apiVersion() >= COMMIT_TELLS_MISSING_GROUP
-                        ? ErrorCode.GROUP_ID_NOT_FOUND
-                        : ErrorCode.ILLEGAL_GENERATION,
+                reportsMissingGroup ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
                 "There is no group " + request.groupId() + ": the member has to join again.");
     }
 

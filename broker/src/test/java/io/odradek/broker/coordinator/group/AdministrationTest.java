@@ -105,7 +105,7 @@ class AdministrationTest {
         assertEquals(0, list(coordinator, List.of("Empty"), List.of()).size());
         assertEquals(0, list(coordinator, List.of(), List.of("consumer")).size());
         ListedGroup group = list(coordinator, List.of("Stable"), List.of()).getFirst();
-        assertEquals("Classic", group.groupType());
+        assertEquals("classic", group.groupType());
         assertEquals("consumer", group.protocolType());
     }
 

@@ -14,14 +14,14 @@ final class AssignmentEpochTest {
     private final ConsumerClient a = new ConsumerClient(coordinator, "A", "t");
     private final ConsumerClient b = new ConsumerClient(coordinator, "B", "t");
 
-    /** In epoch 1 A has all four; in epoch 2 it keeps t-0 and t-1, and B gets the others. */
+    /** In epoch 2 A has all four; in epoch 3 it keeps t-0 and t-1, and B gets the others. */
     @BeforeEach
     void sharePartitions() {
         coordinator.metadata(Topics.image(Map.of("t", 4)));
         a.beat();
         b.beat();
         a.beat();
-        assertEquals(2, a.beat().memberEpoch());
+        assertEquals(3, a.beat().memberEpoch());
         b.beat();
         assertEquals("t-0 t-1", a.owned());
         assertEquals("t-2 t-3", b.owned());
@@ -38,11 +38,11 @@ final class AssignmentEpochTest {
     }
 
     private void check() {
-        assertEquals(ErrorCode.NONE, commit("A", 1, 0), "it had it then, and has it");
-        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", 1, 2), "it had it then");
-        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("B", 1, 2), "it did not have it then");
-        assertEquals(ErrorCode.NONE, commit("B", 2, 2));
-        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", 3, 0), "no such epoch yet");
+        assertEquals(ErrorCode.NONE, commit("A", 2, 0), "it had it then, and has it");
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", 2, 2), "it had it then");
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("B", 2, 2), "it did not have it then");
+        assertEquals(ErrorCode.NONE, commit("B", 3, 2));
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", 4, 0), "no such epoch yet");
     }
 
     @Test
@@ -60,7 +60,7 @@ final class AssignmentEpochTest {
     void whatIsBeingGivenUpMayBeCommittedToTheEnd() {
         new ConsumerClient(coordinator, "C", "t").beat();
         a.beat();
-        assertEquals(ErrorCode.NONE, commit("A", 1, 0));
-        assertEquals(ErrorCode.NONE, commit("A", 1, 1));
+        assertEquals(ErrorCode.NONE, commit("A", 2, 0));
+        assertEquals(ErrorCode.NONE, commit("A", 2, 1));
     }
 }

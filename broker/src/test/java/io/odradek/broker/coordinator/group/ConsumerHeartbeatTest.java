@@ -41,7 +41,7 @@ final class ConsumerHeartbeatTest {
     void firstMemberGetsEverythingAtOnce() {
         ConsumerGroupHeartbeatResponse answer = a.beat();
         assertEquals("A", answer.memberId());
-        assertEquals(1, answer.memberEpoch());
+        assertEquals(2, answer.memberEpoch());
         assertEquals(5_000, answer.heartbeatIntervalMs());
         assertEquals("t-0 t-1 t-2 t-3", a.owned());
         assertEquals("Stable", a.describe().groupState());
@@ -84,16 +84,16 @@ final class ConsumerHeartbeatTest {
         a.beat();
         b.beat();
         assertEquals("", b.owned());
-        assertEquals(2, b.self.epoch());
+        assertEquals(3, b.self.epoch());
         assertEquals("Reconciling", a.describe().groupState());
 
         ConsumerGroupHeartbeatResponse told = a.beat();
-        assertEquals(1, told.memberEpoch(), "its epoch waits for the revocation");
+        assertEquals(2, told.memberEpoch(), "its epoch waits for the revocation");
         assertEquals(2, a.self.owned().size());
         b.beat();
         assertEquals("", b.owned(), "A has not acknowledged yet");
 
-        assertEquals(2, a.beat().memberEpoch());
+        assertEquals(3, a.beat().memberEpoch());
         b.beat();
         assertEquals(2, b.self.owned().size());
         assertEquals("Stable", a.describe().groupState());
@@ -163,9 +163,9 @@ final class ConsumerHeartbeatTest {
         a.beat();
         b.leave(-1);
         a.beat();
-        assertEquals(3, a.self.epoch());
+        assertEquals(4, a.self.epoch());
         assertEquals(
-                ErrorCode.FENCED_MEMBER_EPOCH, code(a.ask(next.memberEpoch(1).build())));
+                ErrorCode.FENCED_MEMBER_EPOCH, code(a.ask(next.memberEpoch(2).build())));
     }
 
     @Test
@@ -174,10 +174,10 @@ final class ConsumerHeartbeatTest {
         b.beat();
         a.beat();
         ConsumerGroupHeartbeatRequest acknowledged = a.self.next();
-        assertEquals(2, a.ask(acknowledged).memberEpoch());
+        assertEquals(3, a.ask(acknowledged).memberEpoch());
         ConsumerGroupHeartbeatResponse again = a.ask(acknowledged);
         assertEquals(ErrorCode.NONE, code(again));
-        assertEquals(2, again.memberEpoch());
+        assertEquals(3, again.memberEpoch());
         assertNotNull(again.assignment());
     }
 
@@ -192,7 +192,7 @@ final class ConsumerHeartbeatTest {
         assertEquals(
                 ErrorCode.FENCED_MEMBER_EPOCH,
                 code(a.ask(everything.toBuilder()
-                        .memberEpoch(1)
+                        .memberEpoch(2)
                         .topicPartitions(claimsAll)
                         .build())));
     }
@@ -226,9 +226,9 @@ final class ConsumerHeartbeatTest {
     void otherSubscriptionMakesANewEpoch() {
         a.beat();
         a.self.subscribe(List.of("u"));
-        assertEquals(1, a.beat().memberEpoch());
-        assertEquals("", a.owned());
         assertEquals(2, a.beat().memberEpoch());
+        assertEquals("", a.owned());
+        assertEquals(3, a.beat().memberEpoch());
         assertEquals("u-0 u-1", a.owned());
     }
 

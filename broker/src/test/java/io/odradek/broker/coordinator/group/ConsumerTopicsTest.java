@@ -40,7 +40,7 @@ final class ConsumerTopicsTest {
         exist(Map.of("t", 3));
         member.beat();
         assertEquals("t-0 t-1 t-2", member.owned());
-        assertEquals(2, member.self.epoch());
+        assertEquals(3, member.self.epoch());
     }
 
     @Test
@@ -52,7 +52,7 @@ final class ConsumerTopicsTest {
         assertEquals("", member.owned());
         member.beat();
         assertEquals("Stable", member.describe().groupState());
-        assertEquals(2, member.self.epoch());
+        assertEquals(3, member.self.epoch());
     }
 
     @Test
@@ -62,7 +62,7 @@ final class ConsumerTopicsTest {
         exist(Map.of("t", 1, "u", 9));
         int records = coordinator.log().size();
         member.beat();
-        assertEquals(1, member.self.epoch());
+        assertEquals(2, member.self.epoch());
         member.beat();
         assertEquals(records, coordinator.log().size());
     }
@@ -214,7 +214,7 @@ final class ConsumerTopicsTest {
             coordinator.pass(40_000);
             regex.beat();
         }
-        assertEquals(1, regex.self.epoch());
+        assertEquals(2, regex.self.epoch());
         assertEquals("a-0", regex.owned());
     }
 }

@@ -13,11 +13,16 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A classic consumer of topic t that reads its assignments, cooperative unless it is eager. */
 final class EmbeddedClient {
     final ClassicClient client;
     boolean eager;
+
+    @Nullable
+    ByteBuffer userData;
+
     List<Integer> owned = List.of();
 
     EmbeddedClient(TestCoordinator coordinator) {
@@ -84,10 +89,10 @@ final class EmbeddedClient {
                 .get());
     }
 
-    private static ByteBuffer assignment(List<Integer> partitions) {
+    private ByteBuffer assignment(List<Integer> partitions) {
         short version = 1;
         var assignment = new ConsumerProtocolAssignment(
-                List.of(new ConsumerProtocolAssignment.TopicPartition("t", partitions)), null);
+                List.of(new ConsumerProtocolAssignment.TopicPartition("t", partitions)), userData);
         ByteBuffer bytes = ByteBuffer.allocate(2 + assignment.size(version));
         bytes.putShort(version);
         assignment.write(new WireWriter(bytes), version);

@@ -44,7 +44,7 @@ final class MigrationTest {
         client.join();
         client.assignAll(Map.of(client, List.of(0, 1, 2, 3)));
         assertEquals(List.of(0, 1, 2, 3), client.owned);
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
         return client;
     }
 
@@ -64,13 +64,13 @@ final class MigrationTest {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
         fresh.beat();
-        assertEquals("Consumer", type());
+        assertEquals("consumer", type());
         assertEquals("", fresh.owned(), "the classic member has all of it still");
 
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
         old.joinAgain();
         assertEquals(2, old.owned.size());
-        assertEquals(ErrorCode.NONE, old.heartbeat(), "it is told to give up, and does");
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat(), "it has yet to confirm the revocation");
         old.joinAgain();
         assertEquals(2, old.owned.size());
         fresh.beat();
@@ -201,14 +201,14 @@ final class MigrationTest {
         old.joinAgain();
         fresh.beat();
         assertEquals(ErrorCode.NONE, fresh.leave(-1));
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
         old.client.joined(old.client.join());
         old.assignAll(Map.of(old, List.of(0, 1, 2, 3)));
         assertEquals(List.of(0, 1, 2, 3), old.owned);
         assertEquals(ErrorCode.NONE, old.heartbeat());
         coordinator.failOver();
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
         assertEquals(ErrorCode.NONE, old.heartbeat());
     }
 
@@ -236,11 +236,11 @@ final class MigrationTest {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
         fresh.beat();
-        for (int i = 0; i < 10 && type().equals("Consumer"); i++) {
+        for (int i = 0; i < 10 && type().equals("consumer"); i++) {
             old.live();
             coordinator.pass(5_000);
         }
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
         old.join();
         old.assignAll(Map.of(old, List.of(0, 1, 2, 3)));
         assertEquals(ErrorCode.NONE, old.heartbeat());
@@ -261,7 +261,7 @@ final class MigrationTest {
         EmbeddedClient back = new EmbeddedClient(coordinator);
         back.client.instanceId = "one";
         back.client.joined(back.client.join());
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
         back.assignAll(Map.of(back, List.of(0, 1, 2, 3)));
         assertEquals(ErrorCode.NONE, back.heartbeat());
     }
@@ -272,17 +272,46 @@ final class MigrationTest {
         alone();
         ConsumerClient refused = new ConsumerClient(coordinator, "new", "t");
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, refused.refused());
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
 
         coordinator = coordinator(Migration.UPGRADE);
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
         fresh.beat();
         assertEquals(ErrorCode.NONE, fresh.leave(-1));
-        assertEquals("Consumer", type());
+        assertEquals("consumer", type());
         old.live();
         old.live();
         assertEquals(List.of(0, 1, 2, 3), old.owned);
+    }
+
+    @Test
+    void aGroupIsNotConvertedWhileItsAssignmentHasUserData() {
+        EmbeddedClient old = new EmbeddedClient(coordinator);
+        old.userData = ClassicClient.bytes("custom");
+        old.join();
+        old.assignAll(Map.of(old, List.of(0, 1, 2, 3)));
+        ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.refused());
+        coordinator.failOver();
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.refused());
+        assertEquals(ErrorCode.NONE, old.heartbeat());
+        old.join();
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.refused(), "during a rebalance");
+
+        old.userData = ClassicClient.bytes("");
+        old.assignAll(Map.of(old, List.of(0, 1, 2, 3)));
+        fresh.beat();
+        assertEquals("consumer", type());
+    }
+
+    @Test
+    void aGroupWithAnUnreadableAssignmentIsNotConverted() {
+        EmbeddedClient old = new EmbeddedClient(coordinator);
+        old.join();
+        old.client.sync(Map.of(old.client.memberId, "custom format"));
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, new ConsumerClient(coordinator, "new", "t").refused());
+        assertEquals(ErrorCode.NONE, old.heartbeat());
     }
 
     @Test
@@ -309,15 +338,15 @@ final class MigrationTest {
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
         fresh.beat();
         assertEquals("t-0 t-1 t-2 t-3", fresh.owned());
-        assertEquals("Consumer", type());
+        assertEquals("consumer", type());
         assertEquals(42, new OffsetClient(coordinator, GROUP).committed(0));
         fresh.leave(-1);
         EmbeddedClient back = new EmbeddedClient(coordinator);
         back.join();
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
         back.assignAll(Map.of(back, List.of(0, 1, 2, 3)));
         coordinator.failOver();
-        assertEquals("Classic", type());
+        assertEquals("classic", type());
         assertEquals(ErrorCode.NONE, back.heartbeat());
         assertEquals(42, new OffsetClient(coordinator, GROUP).committed(0));
     }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group as DescribeGroups shows it. Who assigns what is shown while the group is stable. */
+/** A group as DescribeGroups shows it. The protocol and its metadata are shown while the group is stable. */
 final class Descriptions {
     private Descriptions() {}
 
@@ -20,7 +20,7 @@ final class Descriptions {
                     .clientId(member.clientId())
                     .clientHost(member.clientHost())
                     .memberMetadata(protocol == null ? ClassicMember.NOTHING : member.metadataFor(protocol))
-                    .memberAssignment(protocol == null ? ClassicMember.NOTHING : member.assignment())
+                    .memberAssignment(member.assignment())
                     .build());
         }
         return DescribedGroup.builder()

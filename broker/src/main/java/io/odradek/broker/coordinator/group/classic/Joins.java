@@ -149,8 +149,8 @@ final class Joins {
             add(group, wish, request.memberId(), join, now, out);
             return;
         }
+        checkProtocols(group, group.find(request.memberId()), wish);
         ClassicMember member = group.member(request.memberId(), request.groupInstanceId());
-        checkProtocols(group, member, wish);
         boolean wantsSame = member.protocols().equals(wish.protocols);
         boolean missedTheAnswer = switch (group.state()) {
             case COMPLETING_REBALANCE -> wantsSame;

@@ -78,8 +78,10 @@ final class ClassicJoins {
         String memberId = request.memberId().isEmpty()
                 ? ids.freshFor(instanceId == null ? from.clientId() : instanceId)
                 : request.memberId();
+        String assignor = predecessor == null ? "" : rebalancer.assignor(group);
         boolean regroup =
-                joins.join(group, memberId, predecessor, metadata(from, request, subscription, protocols), out);
+                joins.join(group, memberId, predecessor, metadata(from, request, subscription, protocols), out)
+                        || !assignor.equals(rebalancer.assignor(group));
         if (downgrade.isDue(group)) {
             // It took the place of the last member of the consumer protocol.
             JoinGroupRequest named = request.toBuilder().memberId(memberId).build();

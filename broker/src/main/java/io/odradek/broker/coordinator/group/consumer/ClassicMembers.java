@@ -36,12 +36,13 @@ final class ClassicMembers {
      * @throws GroupException UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION,
      *     INCONSISTENT_GROUP_PROTOCOL, or REBALANCE_IN_PROGRESS if it must join again
      */
-    SyncGroupResponse sync(ConsumerGroup group, SyncGroupRequest request, ClusterImage image, Now now, Effects out) {
+    SyncGroupResponse sync(ConsumerGroup group, SyncGroupRequest request, ClusterImage image, Now now) {
         Member member = member(group, request.memberId(), request.groupInstanceId(), request.generationId());
         same(group, "protocol type", request.protocolType(), Embedded.PROTOCOL_TYPE);
         same(group, "strategy", request.protocolName(), member.classicProtocol());
         timers.heard(group, member, now);
-        if (mustJoinAgain(group, member, image, now, out)) {
+        // A member that is to give up partitions learns which from this response.
+        if (group.assignmentEpoch() > member.epoch() && member.current().state() != MemberState.UNREVOKED_PARTITIONS) {
             timers.synced(group, member);
             timers.expectJoin(group, member, now);
             return SyncGroupResponse.builder()
@@ -99,14 +100,11 @@ final class ClassicMembers {
         return ErrorCode.NONE;
     }
 
-    /**
-     * Whether there is a new epoch, or all that it waits for is free now. One that has just been
-     * told to give partitions up joins again by itself when it has.
-     */
+    /** Whether there is a new epoch, it has partitions to give up, or all that it waits for is free now. */
     private boolean mustJoinAgain(ConsumerGroup group, Member member, ClusterImage image, Now now, Effects out) {
         rebalancer.refresh(group, image, now, out);
         return switch (member.current().state()) {
-            case UNREVOKED_PARTITIONS -> false;
+            case UNREVOKED_PARTITIONS -> true;
             case STABLE -> group.epoch() > member.epoch();
             case UNRELEASED_PARTITIONS ->
                 group.epoch() > member.epoch() || Reconciliation.hasAllToGet(member, group.owners());

@@ -23,14 +23,17 @@ import org.jspecify.annotations.Nullable;
  * that change it are for {@link GroupReplay} alone.
  */
 public final class ConsumerGroup implements Group {
+    /** The epoch of the empty assignment that a new group has. Its first member therefore gets epoch 2. */
+    private static final int FIRST_EPOCH = 1;
+
     private final String groupId;
     private final TreeMap<String, Member> members = new TreeMap<>();
     private final Map<String, String> memberOfInstance = new HashMap<>();
     private final Owners owners = new Owners();
     private final Subscriptions subscriptions;
-    private int epoch;
+    private int epoch = FIRST_EPOCH;
     private long metadataHash;
-    private int assignmentEpoch;
+    private int assignmentEpoch = FIRST_EPOCH;
     private long assignmentTimestampMs;
     private int classicMembers;
     private boolean hasPartitionMetadata;

@@ -160,7 +160,7 @@ public final class ConsumerProtocol {
      */
     public void syncGroup(
             ConsumerGroup group, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, Now now, Effects out) {
-        out.reply(to, classicMembers.sync(group, request, image, now, out));
+        out.reply(to, classicMembers.sync(group, request, image, now));
     }
 
     /**

@@ -57,8 +57,9 @@ final class Description {
                 .clientId(member.metadata().clientId())
                 .clientHost(member.metadata().clientHost())
                 .subscribedTopicNames(member.topics())
-                .subscribedTopicRegex(member.metadata().subscribedTopicRegex())
-                .assignment(assignment(member.current().assigned(), image))
+                .subscribedTopicRegex(member.regex())
+                .assignment(assignment(
+                        member.current().assigned().plus(member.current().revoking()), image))
                 .targetAssignment(assignment(member.target(), image));
         if (apiVersion >= TELLS_MEMBER_TYPE) {
             shown.memberType(member.isClassic() ? CLASSIC : CONSUMER);

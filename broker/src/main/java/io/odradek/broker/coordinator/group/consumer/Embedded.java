@@ -72,21 +72,31 @@ final class Embedded {
     /** The partitions of an assignment that exist; none if it cannot be read. */
     static PartitionSet assignment(ByteBuffer bytes, ClusterImage image) {
         PartitionSet.Builder assigned = PartitionSet.builder();
-        if (bytes.hasRemaining()) {
-            try {
-                WireReader in = new WireReader(bytes);
-                OptionalInt version = version(in, ConsumerProtocolAssignment.MAX_VERSION);
-                if (version.isPresent()) {
-                    ConsumerProtocolAssignment said = ConsumerProtocolAssignment.read(in, (short) version.getAsInt());
-                    for (var topic : said.assignedPartitions()) {
-                        add(assigned, topic.topic(), topic.partitions(), image);
-                    }
-                }
-            } catch (MalformedMessageException e) {
-                return PartitionSet.EMPTY;
-            }
-        }
+        readAssignment(bytes)
+                .ifPresent(read -> read.assignedPartitions()
+                        .forEach(topic -> add(assigned, topic.topic(), topic.partitions(), image)));
         return assigned.build();
+    }
+
+    /** Whether an assignment holds nothing but partitions, so that a server-side assignor can take over. */
+    static boolean isPlainAssignment(ByteBuffer bytes) {
+        return !bytes.hasRemaining()
+                || readAssignment(bytes)
+                        .filter(read ->
+                                read.userData() == null || !read.userData().hasRemaining())
+                        .isPresent();
+    }
+
+    private static Optional<ConsumerProtocolAssignment> readAssignment(ByteBuffer bytes) {
+        try {
+            WireReader in = new WireReader(bytes);
+            OptionalInt version = version(in, ConsumerProtocolAssignment.MAX_VERSION);
+            return version.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ConsumerProtocolAssignment.read(in, (short) version.getAsInt()));
+        } catch (MalformedMessageException e) {
+            return Optional.empty();
+        }
     }
 
     /**

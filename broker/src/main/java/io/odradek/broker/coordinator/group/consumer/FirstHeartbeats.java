@@ -51,7 +51,9 @@ final class FirstHeartbeats {
         if (predecessor != null && !predecessor.id().equals(memberId)) {
             MemberRules.checkReleased(group, predecessor);
         }
-        boolean regroup = joins.join(group, memberId, predecessor, MemberDescription.joining(from, request), out);
+        String assignor = predecessor == null ? "" : rebalancer.assignor(group);
+        boolean regroup = joins.join(group, memberId, predecessor, MemberDescription.joining(from, request), out)
+                || !assignor.equals(rebalancer.assignor(group));
         ConsumerGroup joined = MemberRules.group(groups, groupId, memberId);
         Member member = MemberRules.find(joined, memberId, instanceId);
         rebalancer.advance(joined, member, regroup, Owned.NOTHING, image, now, out);

@@ -69,11 +69,13 @@ final class Heartbeats {
         rebalancer.checkExpression(request.subscribedTopicRegex());
         ConsumerGroupMemberMetadataValue before = member.metadata();
         ConsumerGroupMemberMetadataValue after = MemberDescription.updated(before, from, request);
+        boolean regroup = false;
         if (!after.equals(before)) {
+            String assignor = rebalancer.assignor(group);
             out.append(Records.member(group.groupId(), member.id(), after));
+            regroup = MemberDescription.asksForOther(before, after) || !assignor.equals(rebalancer.assignor(group));
         }
         boolean mustTell = request.memberEpoch() != member.epoch() || isFull(request);
-        boolean regroup = MemberDescription.asksForOther(before, after);
         boolean changed = rebalancer.advance(group, member, regroup, owned, image, now, out);
         timers.heard(group, member, now);
         return answer(group.groupId(), member, image, mustTell || changed);

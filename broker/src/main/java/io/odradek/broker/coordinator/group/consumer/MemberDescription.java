@@ -46,11 +46,10 @@ final class MemberDescription {
         return fresh.equals(old) ? old : fresh;
     }
 
-    /** Whether the group must be assigned anew. */
+    /** Whether the subscription has changed. */
     static boolean asksForOther(ConsumerGroupMemberMetadataValue before, ConsumerGroupMemberMetadataValue after) {
         return !before.subscribedTopicNames().equals(after.subscribedTopicNames())
-                || !Objects.equals(before.subscribedTopicRegex(), after.subscribedTopicRegex())
-                || !Objects.equals(before.serverAssignor(), after.serverAssignor());
+                || !Objects.equals(before.subscribedTopicRegex(), after.subscribedTopicRegex());
     }
 
     private static @Nullable String orElse(@Nullable String said, @Nullable String old) {

@@ -8,7 +8,7 @@ import java.util.function.BiPredicate;
  * What a member says it holds. Partitions in here are claims, they need not exist.
  *
  * @param said false if it did not say: nothing changed since it last did
- * @param settled whether it can be told nothing else meanwhile: who joins by the classic protocol
+ * @param settled whether it can be told nothing else meanwhile: a member that joins
  *     has nothing on its way that it was given and does not hold yet
  */
 record Owned(boolean said, boolean settled, Claims claims) {
@@ -20,7 +20,7 @@ record Owned(boolean said, boolean settled, Claims claims) {
 
     static final Owned UNSAID = new Owned(false, false, test -> true);
 
-    static final Owned NOTHING = new Owned(true, false, test -> true);
+    static final Owned NOTHING = new Owned(true, true, test -> true);
 
     static Owned said(Claims claims) {
         return new Owned(true, false, claims);

@@ -76,6 +76,11 @@ final class Rebalancer {
         return later ? member.regex() : "";
     }
 
+    /** The assignor that most members prefer. A change of it needs a new assignment. */
+    String assignor(ConsumerGroup group) {
+        return targets.preferred(group).name();
+    }
+
     /** Brings the group's epoch up to date, where neither members nor subscriptions changed. */
     void refresh(ConsumerGroup group, ClusterImage image, Now now, Effects out) {
         refresh(group, false, "", image, now, out);

@@ -45,6 +45,12 @@ final class Upgrade {
             if (Embedded.subscription(protocols(member)).isEmpty()) {
                 throw refusal(group, "its member " + member.id() + " does not name topics as consumers do");
             }
+            if (!Embedded.isPlainAssignment(member.assignment())) {
+                throw refusal(
+                        group,
+                        "the assignment of member " + member.id()
+                                + " has user data or a format of its own. Switch from the custom assignor to a built-in one first");
+            }
         }
     }
 

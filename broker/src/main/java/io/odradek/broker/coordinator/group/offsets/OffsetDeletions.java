@@ -26,6 +26,9 @@ public final class OffsetDeletions {
      * @throws GroupException if what the members read cannot be told
      */
     public OffsetDeleteResponse delete(Group group, OffsetDeleteRequest request, Effects out) {
+        if (group.type() == GroupType.SHARE) {
+            throw new GroupException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is a share group.");
+        }
         if (!group.isEmpty()
                 && group.type() != GroupType.STREAMS
                 && !group.protocolType().equals("consumer")) {

@@ -92,6 +92,9 @@ final class ShareHeartbeats {
         if (request.groupId().isBlank() || request.memberId().isBlank()) {
             throw new GroupException(ErrorCode.INVALID_REQUEST, "A heartbeat needs the ids of a group and a member.");
         }
+        if (request.rackId() != null && request.rackId().isBlank()) {
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "The rack id must be null or not empty.");
+        }
         if (request.memberEpoch() < LEAVE) {
             throw new GroupException(
                     ErrorCode.INVALID_REQUEST, "There is no member epoch " + request.memberEpoch() + ".");

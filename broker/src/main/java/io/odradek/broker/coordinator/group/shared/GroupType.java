@@ -2,10 +2,10 @@ package io.odradek.broker.coordinator.group.shared;
 
 /** The protocol that rules a group. */
 public enum GroupType {
-    CLASSIC("Classic"),
-    CONSUMER("Consumer"),
-    SHARE("Share"),
-    STREAMS("Streams");
+    CLASSIC("classic"),
+    CONSUMER("consumer"),
+    SHARE("share"),
+    STREAMS("streams");
 
     private final String shown;
 
