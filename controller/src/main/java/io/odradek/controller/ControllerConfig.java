@@ -7,6 +7,7 @@ import io.odradek.controller.image.ScramHash;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.Patience;
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.raft.RaftConfig;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.TreeMap;
  *     metadata.log.max.snapshot.interval.ms}; other keys are ignored
  * @param users who may authenticate by SCRAM when the cluster begins
  * @param imported a {@code MetadataBatch} that the cluster begins with; empty unless it was imported
+ * @param initialFeatures the feature levels that a new cluster has instead of the defaults
  */
 public record ControllerConfig(
         int nodeId,
@@ -48,13 +50,42 @@ public record ControllerConfig(
         Patience patience,
         Map<String, String> staticConfigs,
         InitialUsers users,
-        ByteString imported) {
+        ByteString imported,
+        InitialFeatures initialFeatures) {
 
     /** For followers that lag a little: this part of what lies between two snapshots. */
     private static final int RETAINED_PART = 5;
 
     public ControllerConfig {
         staticConfigs = Collections.unmodifiableMap(new TreeMap<>(staticConfigs));
+    }
+
+    /** With the default feature levels. */
+    public ControllerConfig(
+            int nodeId,
+            String clusterId,
+            String listenHost,
+            int listenPort,
+            QuorumConfig quorum,
+            Path metadataDir,
+            long electionTimeoutMs,
+            Patience patience,
+            Map<String, String> staticConfigs,
+            InitialUsers users,
+            ByteString imported) {
+        this(
+                nodeId,
+                clusterId,
+                listenHost,
+                listenPort,
+                quorum,
+                metadataDir,
+                electionTimeoutMs,
+                patience,
+                staticConfigs,
+                users,
+                imported,
+                InitialFeatures.NONE);
     }
 
     /** Of a cluster that was not imported. */
@@ -103,6 +134,8 @@ public record ControllerConfig(
     ControllerSettings settings() {
         ControllerSettings defaults = ControllerSettings.of(clusterId, staticConfigs);
         Map<String, Integer> features = new HashMap<>(defaults.features());
+        features.replaceAll(
+                (name, newest) -> Math.min(newest, initialFeatures.levels().getOrDefault(name, newest)));
         if (quorum.dynamic()) {
             features.put("kraft.version", 1);
         }

@@ -2,7 +2,9 @@ package io.odradek.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.ByteString;
 import io.odradek.controller.state.Patience;
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.raft.RaftConfig;
 import java.nio.file.Path;
@@ -12,19 +14,24 @@ import org.junit.jupiter.api.Test;
 
 final class ControllerConfigTest {
     private static RaftConfig raft(Map<String, String> properties) {
+        return config(properties, InitialFeatures.NONE).raft();
+    }
+
+    private static ControllerConfig config(Map<String, String> properties, InitialFeatures features) {
         List<QuorumConfig.Member> alone = List.of(new QuorumConfig.Member(1, "localhost", 9093));
         return new ControllerConfig(
-                        1,
-                        "cluster",
-                        "localhost",
-                        9093,
-                        QuorumConfig.fixed(1, alone, "CONTROLLER"),
-                        Path.of("/metadata"),
-                        1000,
-                        new Patience(9000, 1500),
-                        properties,
-                        InitialUsers.NONE)
-                .raft();
+                1,
+                "cluster",
+                "localhost",
+                9093,
+                QuorumConfig.fixed(1, alone, "CONTROLLER"),
+                Path.of("/metadata"),
+                1000,
+                new Patience(9000, 1500),
+                properties,
+                InitialUsers.NONE,
+                ByteString.EMPTY,
+                features);
     }
 
     @Test
@@ -48,5 +55,14 @@ final class ControllerConfigTest {
     void anIntervalOfZeroNeverMakesASnapshot() {
         RaftConfig raft = raft(Map.of("metadata.log.max.snapshot.interval.ms", "0"));
         assertEquals(RaftConfig.Snapshots.NEVER_MS, raft.snapshots().ageMs());
+    }
+
+    @Test
+    void formattedFeatureLevelsReplaceOnlyTheirOwnDefaults() {
+        var features = config(Map.of(), new InitialFeatures(Map.of("group.version", 0)))
+                .settings()
+                .features();
+        assertEquals(0, features.get("group.version"));
+        assertEquals(2, features.get("transaction.version"));
     }
 }

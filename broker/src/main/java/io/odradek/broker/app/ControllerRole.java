@@ -9,6 +9,7 @@ import io.odradek.controller.image.config.LimitKeys;
 import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.state.Patience;
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.Disk;
@@ -69,7 +70,8 @@ final class ControllerRole {
                             LimitKeys.withPartitionLimit(
                                     config.given(), Runtime.getRuntime().maxMemory()),
                             users(disk, plan.metadataDir()),
-                            imported(disk, plan.metadataDir())),
+                            imported(disk, plan.metadataDir()),
+                            InitialFeatures.read(disk, plan.metadataDir())),
                     disk,
                     encryption.controllers(),
                     fatal);

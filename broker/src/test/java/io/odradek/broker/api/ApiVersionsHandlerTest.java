@@ -64,8 +64,8 @@ final class ApiVersionsHandlerTest {
     void tellsTheFeaturesInForceAndThoseItCouldDo() {
         ApiVersionsResponse answer = ask(4, request().build());
         assertEquals(10, answer.finalizedFeaturesEpoch());
-        assertEquals("metadata.version", answer.finalizedFeatures().getFirst().name());
-        assertEquals(33, answer.finalizedFeatures().getFirst().maxVersionLevel());
+        assertTrue(answer.finalizedFeatures().stream()
+                .anyMatch(f -> f.name().equals("metadata.version") && f.maxVersionLevel() == 33));
         assertTrue(answer.supportedFeatures().stream().anyMatch(f -> f.minVersion() == 0));
         assertTrue(
                 ask(3, request().build()).supportedFeatures().stream().noneMatch(f -> f.minVersion() == 0),

@@ -56,6 +56,7 @@ final class Images {
         brokers.forEach(b -> records.add(ImageRecords.broker(b)));
         topics.forEach(t -> records.addAll(ImageRecords.topic(t)));
         records.add(ImageRecords.feature("metadata.version", 33));
+        records.add(ImageRecords.feature("group.version", 1));
         return ClusterImage.EMPTY.apply(10, 1, records);
     }
 

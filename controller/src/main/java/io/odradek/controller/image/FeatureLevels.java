@@ -22,6 +22,10 @@ public final class FeatureLevels {
             "transaction.version", new Range(0, 2),
             "eligible.leader.replicas.version", new Range(0, 1)));
 
+    public static boolean refusesConsumerGroups(ClusterImage image) {
+        return isKnownToBeOff(image, "group.version");
+    }
+
     public static boolean refusesShareGroups(ClusterImage image) {
         return isKnownToBeOff(image, "share.version");
     }

@@ -17,6 +17,10 @@ final class Features {
     static final String METADATA_VERSION = "metadata.version";
     static final String KRAFT_VERSION = "kraft.version";
 
+    /** The features that a new cluster can start with at any level. */
+    static final List<String> SELECTABLE =
+            List.of("group.version", "share.version", "streams.version", "transaction.version");
+
     /** A metadata version: its level and name. */
     record MetadataVersion(int level, String name) {
         /** {@code 4.4} of {@code 4.4-IV2}. */
@@ -89,6 +93,18 @@ final class Features {
     /** The levels a new cluster at {@code version} gets, in the order Kafka lists them. */
     static List<String> defaults(MetadataVersion version) {
         return FEATURES.stream().map(f -> f.name() + "=" + f.levelAt(version)).toList();
+    }
+
+    /** The selectable levels that are below the newest, by the user's choice or as defaults of {@code version}. */
+    static Map<String, Integer> initialLevels(MetadataVersion version, Map<String, Integer> chosen) {
+        Map<String, Integer> levels = new TreeMap<>();
+        for (Feature feature : FEATURES) {
+            int level = chosen.getOrDefault(feature.name(), feature.levelAt(version));
+            if (SELECTABLE.contains(feature.name()) && level < feature.levelsMax()) {
+                levels.put(feature.name(), level);
+            }
+        }
+        return levels;
     }
 
     /** Reads {@code name=level} arguments and refuses names and levels that do not exist. */

@@ -1,5 +1,6 @@
 package io.odradek.tools.storage;
 
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.io.NioDisk;
@@ -101,7 +102,15 @@ final class FormatCommand extends Tool {
         Formatter.Formatted others = newNode
                 ? Formatter.Formatted.MEAN_AN_OLD_NODE
                 : ignoreFormatted ? Formatter.Formatted.ARE_IGNORED : Formatter.Formatted.ARE_REFUSED;
-        formatter.format(settings, clusterId, version.name(), new Formatter.First(beginning(settings), users), others);
+        formatter.format(
+                settings,
+                clusterId,
+                version.name(),
+                new Formatter.First(
+                        beginning(settings),
+                        users,
+                        new InitialFeatures(Features.initialLevels(version, Features.parse(features)))),
+                others);
         return 0;
     }
 
@@ -122,9 +131,9 @@ final class FormatCommand extends Tool {
         }
         Features.requireSupported(levels);
         Features.MetadataVersion version = release == null ? Features.latest() : Features.version(release);
-        if (release != null || !levels.isEmpty()) {
+        if (release != null || !Features.SELECTABLE.containsAll(levels.keySet())) {
             err().println(
-                            "Note: the feature levels are valid, but this version's controllers begin a cluster with their own; the options change nothing.");
+                            "Note: the feature levels are valid, but only those of group.version, share.version, streams.version and transaction.version take effect.");
         }
         return level == null ? version : Features.metadataLevel(level);
     }

@@ -1,6 +1,7 @@
 package io.odradek.tools.storage;
 
 import io.odradek.log.dir.ApacheDirectory;
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.KafkaUuid;
@@ -33,7 +34,7 @@ final class Formatter {
     }
 
     /** What the cluster begins with. */
-    record First(Beginning quorum, InitialUsers users) {}
+    record First(Beginning quorum, InitialUsers users, InitialFeatures features) {}
 
     private final Disk disk;
     private final RandomGenerator random;
@@ -79,7 +80,12 @@ final class Formatter {
             UUID id = isMetadata ? plan.metadataDirectoryId() : KafkaUuid.random(random);
             Optional<InitialVoters> voters = isMetadata ? plan.voters() : Optional.empty();
             InitialUsers users = isMetadata ? first.users : InitialUsers.NONE;
-            write(directory, new MetaProperties(clusterId, settings.nodeId(), id), voters, users);
+            write(
+                    directory,
+                    new MetaProperties(clusterId, settings.nodeId(), id),
+                    voters,
+                    users,
+                    isMetadata ? first.features : InitialFeatures.NONE);
         }
     }
 
@@ -130,7 +136,12 @@ final class Formatter {
         }
     }
 
-    private void write(Path directory, MetaProperties meta, Optional<InitialVoters> voters, InitialUsers users) {
+    private void write(
+            Path directory,
+            MetaProperties meta,
+            Optional<InitialVoters> voters,
+            InitialUsers users,
+            InitialFeatures features) {
         try {
             disk.createDirectories(directory);
             Path parent = directory.getParent();
@@ -143,6 +154,7 @@ final class Formatter {
                 disk.delete(InitialVoters.fileIn(directory));
             }
             users.write(disk, directory);
+            features.write(disk, directory);
             meta.write(disk, directory);
         } catch (IOException e) {
             throw unusable(directory, e);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.KafkaUuid;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -420,5 +422,16 @@ class StorageCommandTest {
         assertEquals(
                 "Unknown feature: x",
                 storage("feature-dependencies", "-f", "x=1").complaint());
+    }
+
+    @Test
+    void featureLevelsBelowTheNewestAreStoredForTheControllers() throws IOException {
+        assertEquals(
+                0,
+                format(config(), "-r", "4.1", "-f", "group.version=0", "-f", "streams.version=1")
+                        .status());
+        assertEquals(
+                Map.of("group.version", 0, "share.version", 0),
+                InitialFeatures.read(disk, temp.resolve("data")).levels());
     }
 }

@@ -24,14 +24,14 @@ public final class GroupApis {
                 new OneGroupHandler<>(new SyncGroup(), coordinators),
                 new OneGroupHandler<>(new Heartbeat(), coordinators),
                 new OneGroupHandler<>(new LeaveGroup(), coordinators),
-                new OneGroupHandler<>(new ConsumerGroupHeartbeat(), coordinators),
+                new ConsumerProtocolGate<>(new OneGroupHandler<>(new ConsumerGroupHeartbeat(), coordinators), metadata),
                 new OffsetCommitHandler(coordinators, metadata),
                 new TxnOffsetCommitHandler(coordinators, metadata),
                 new OffsetFetchHandler(coordinators, metadata),
                 new OffsetDeleteHandler(coordinators, metadata),
                 new ListGroupsHandler(coordinators),
                 new DescribeGroupsHandler(coordinators),
-                new ConsumerGroupDescribeHandler(coordinators),
+                new ConsumerProtocolGate<>(new ConsumerGroupDescribeHandler(coordinators), metadata),
                 new DeleteGroupsHandler(coordinators, belongings::delete));
     }
 }
