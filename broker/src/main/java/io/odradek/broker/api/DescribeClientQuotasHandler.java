@@ -56,7 +56,8 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
     public void handle(RequestContext context, DescribeClientQuotasRequest request, Responder responder) {
         @Nullable String problem = problem(request);
         if (problem != null) {
-            responder.reply(failed(ErrorCode.INVALID_REQUEST, problem));
+            boolean knownTypes = request.components().stream().allMatch(it -> TYPES.contains(it.entityType()));
+            responder.reply(failed(knownTypes ? ErrorCode.INVALID_REQUEST : ErrorCode.UNSUPPORTED_VERSION, problem));
             return;
         }
         List<EntryData> entries = new ArrayList<>();

@@ -58,6 +58,11 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
     public void handle(RequestContext context, DescribeTopicPartitionsRequest request, Responder responder) {
         ClusterView view = new ClusterView(metadata.current(), context.listener());
         DescribeTopicPartitionsRequest.@Nullable Cursor cursor = request.cursor();
+        if (cursor != null && !isValid(cursor, request)) {
+            responder.reply(
+                    failure(context, request, ErrorCode.INVALID_REQUEST, "").orElseThrow());
+            return;
+        }
         int room = Math.clamp(request.responsePartitionLimit(), 1, partitionsMax);
         List<DescribeTopicPartitionsResponseTopic> topics = new ArrayList<>();
         @Nullable Cursor next = null;
@@ -70,10 +75,13 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
             Optional<TopicImage> topic = view.image().topic(name);
             if (topic.isEmpty()) {
                 topics.add(failed(
-                        name,
-                        TopicNames.isLegal(name)
-                                ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                                : ErrorCode.INVALID_TOPIC_EXCEPTION));
+                                name,
+                                TopicNames.isLegal(name)
+                                        ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
+                                        : ErrorCode.INVALID_TOPIC_EXCEPTION)
+                        .toBuilder()
+                        .topicAuthorizedOperations(Authorized.TOPIC)
+                        .build());
                 continue;
             }
             int count = topic.get().partitions().size();
@@ -93,6 +101,13 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
                 .topics(topics)
                 .nextCursor(next)
                 .build());
+    }
+
+    private static boolean isValid(
+            DescribeTopicPartitionsRequest.Cursor cursor, DescribeTopicPartitionsRequest request) {
+        return cursor.partitionIndex() >= 0
+                && (request.topics().isEmpty()
+                        || request.topics().stream().anyMatch(it -> it.name().equals(cursor.topicName())));
     }
 
     /** The topics asked for, all where none is named, from the cursor's on. */

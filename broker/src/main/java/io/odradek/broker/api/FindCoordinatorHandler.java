@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
+    private static final short KNOWS_SHARE_KEYS = 6;
+    private static final Pattern SHARE_KEY = Pattern.compile("(?s).+:[\\w-]{22}:\\d{1,10}");
+    private static final String SHARE_KEY_FORMAT = "A share key needs version 6 and the form group:topicId:partition.";
 
     private static final long FAILURE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -78,7 +82,11 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         FindCoordinatorResponse response = answer(
                 context,
                 asked(context, request).stream()
-                        .map(key -> plan == null ? unknownType(request.keyType(), key) : find(context, plan, key))
+                        .map(key -> plan == null
+                                ? unknownType(request.keyType(), key)
+                                : request.keyType() == SHARE && !isShareKey(context, key)
+                                        ? failed(key, ErrorCode.INVALID_REQUEST, SHARE_KEY_FORMAT)
+                                        : find(context, plan, key))
                         .toList());
         if (!failedBefore) {
             responder.reply(response);
@@ -90,6 +98,11 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
     private static List<String> asked(RequestContext context, FindCoordinatorRequest request) {
         return context.apiVersion() >= SEVERAL ? request.coordinatorKeys() : List.of(request.key());
+    }
+
+    private static boolean isShareKey(RequestContext context, String key) {
+        return context.apiVersion() >= KNOWS_SHARE_KEYS
+                && SHARE_KEY.matcher(key).matches();
     }
 
     private static Coordinator unknownType(byte keyType, String key) {

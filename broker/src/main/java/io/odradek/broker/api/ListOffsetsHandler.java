@@ -75,14 +75,29 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
             Optional<TopicImage> found = image.topic(topic.name());
             for (ListOffsetsPartition asked : topic.partitions()) {
                 Impatience looks = new Impatience();
+                boolean supported = asked.timestamp() >= lowestTimestamp(version);
                 scatter.ask(
-                        found,
+                        supported ? found : Optional.empty(),
                         asked.partitionIndex(),
-                        failed(asked.partitionIndex(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
+                        failed(
+                                asked.partitionIndex(),
+                                supported ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.UNSUPPORTED_VERSION),
                         access -> answer(access, asked, Reader.of(request), version, looks));
             }
         }
         scatter.run(answers -> responder.reply(response(request, answers)));
+    }
+
+    /** The last of the special timestamps that a version has. Version 0 takes any negative one as a time. */
+    private static long lowestTimestamp(short version) {
+        return switch (version) {
+            case 0 -> Long.MIN_VALUE;
+            case 1, 2, 3, 4, 5, 6 -> EARLIEST;
+            case 7 -> MAX_TIMESTAMP;
+            case 8 -> EARLIEST_LOCAL;
+            case 9, 10 -> LATEST_TIERED;
+            default -> EARLIEST_PENDING_UPLOAD;
+        };
     }
 
     /** Who asks, and so up to where there are records for it. */
@@ -183,14 +198,19 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
         }
         if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
             TimestampedOffset first = records.earliest();
-            return found(partition, first, version);
+            boolean empty = first.leaderEpoch() < 0 && first.offset() == records.logEndOffset();
+            return found(
+                    partition,
+                    empty
+                            ? new TimestampedOffset(
+                                    first.offset(), -1, access.replica().leaderEpoch())
+                            : first,
+                    version);
         }
         if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
             return found(partition, new TimestampedOffset(-1, -1, -1), version);
         }
-        if (timestamp < MAX_TIMESTAMP) {
-            return failed(partition, ErrorCode.UNSUPPORTED_VERSION);
-        }
+
         Optional<TimestampedOffset> at =
                 timestamp == MAX_TIMESTAMP ? records.maxTimestamp() : records.firstAtOrAfter(timestamp);
         return found(

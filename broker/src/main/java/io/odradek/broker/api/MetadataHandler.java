@@ -96,7 +96,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 topics.add(topic(view, topic, version, operations));
             }
         } else if (asked != null) {
-            for (MetadataRequestTopic topic : asked) {
+            for (MetadataRequestTopic topic : new LinkedHashSet<>(asked)) {
                 topics.add(topic(view, topic, version, operations, failures));
             }
         }
@@ -134,7 +134,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                     : error(ErrorCode.UNKNOWN_TOPIC_ID, version < 12 ? "" : null, id);
         }
         if (name == null || !TopicNames.isLegal(name)) {
-            return error(ErrorCode.INVALID_TOPIC_EXCEPTION, name == null && version < 12 ? "" : name, id);
+            return error(ErrorCode.INVALID_TOPIC_EXCEPTION, name == null && version < 12 ? "" : name, id).toBuilder()
+                    .topicAuthorizedOperations(operations)
+                    .build();
         }
         Optional<TopicImage> topic = view.image().topic(name);
         return topic.isPresent()

@@ -28,6 +28,7 @@ import io.odradek.wire.message.ProduceRequest.TopicProduceData;
 import io.odradek.wire.message.ProduceResponse;
 import io.odradek.wire.message.ProduceResponse.PartitionProduceResponse;
 import io.odradek.wire.message.ProduceResponse.TopicProduceResponse;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -146,9 +147,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
             Optional<TopicImage> found = byId ? image.topic(topic.topicId()) : image.topic(topic.name());
             for (PartitionProduceData partition : topic.partitionData()) {
                 int at = next++;
-                if (refusal != null) {
-                    call.acked(at, refusal);
-                } else if (found.isEmpty()) {
+                if (found.isEmpty()) {
                     call.acked(
                             at,
                             refused(byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
@@ -163,6 +162,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                 } else if (partition.index() < 0
                         || partition.index() >= found.get().partitions().size()) {
                     call.acked(at, refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
+                } else if (refusal != null) {
+                    call.acked(at, refusal);
                 } else if (!refusals.isEmpty() && refusals.get(at) != null) {
                     call.acked(at, Objects.requireNonNull(refusals.get(at)));
                 } else if (context.apiVersion() < KNOWS_ZSTD && isZstd(partition)) {
@@ -171,7 +172,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                             refused(
                                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
                                     "zstd needs version 7 of Produce, this is " + context.apiVersion() + "."));
-                } else if (partition.records() instanceof ByteRecords(var bytes)) {
+                } else if (partition.records() instanceof ByteRecords(var bytes) && !isTruncated(bytes)) {
                     PartitionKey key = new PartitionKey(found.get().id(), partition.index());
                     int owner = shards.indexOf(key.topicId(), key.partition());
                     @Nullable AppendBatch batch = batches[owner];
@@ -186,7 +187,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                             at,
                             refused(
                                     ErrorCode.INVALID_RECORD,
-                                    "The request names the partition but has no records for it."));
+                                    "The request names the partition but has no complete batch for it."));
                 }
             }
         }
@@ -194,6 +195,12 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
 
     private static boolean isForBrokersOnly(String topic, RequestContext context) {
         return TopicNames.isInternal(topic) && !context.clientId().equals(ADMIN_CLIENT);
+    }
+
+    private static boolean isTruncated(ByteBuffer batch) {
+        return batch.remaining() >= BatchFormat.RECORDS
+                && batch.get(batch.position() + BatchFormat.MAGIC) == BatchFormat.CURRENT_MAGIC
+                && batch.getInt(batch.position() + BatchFormat.LENGTH) > batch.remaining() - BatchFormat.PREFIX;
     }
 
     private static boolean isZstd(PartitionProduceData partition) {

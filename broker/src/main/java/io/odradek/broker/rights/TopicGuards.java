@@ -237,13 +237,20 @@ final class TopicGuards {
 
     /** Names what may be seen: a page must not end with the name of what may not. */
     private DescribeTopicPartitionsRequest ofAll(DescribeTopicPartitionsRequest request, Rights rights) {
+        @Nullable Cursor cursor = request.cursor();
         List<TopicRequest> visible = metadata.current().topicIds().keySet().stream()
+                .filter(name -> cursor == null || name.compareTo(cursor.topicName()) >= 0)
                 .filter(name -> rights.has(DESCRIBE.topic(name)))
                 .map(TopicRequest::new)
                 .toList();
+        // A cursor must name one of the topics, and its own may have been deleted since the last page.
+        boolean resumes = cursor != null && visible.contains(new TopicRequest(cursor.topicName()));
         return visible.isEmpty()
                 ? request.toBuilder().cursor(new Cursor(BEHIND_ALL, 0)).build()
-                : request.toBuilder().topics(visible).build();
+                : request.toBuilder()
+                        .topics(visible)
+                        .cursor(resumes ? cursor : null)
+                        .build();
     }
 
     private static Guard<?, ?> createTopics() {

@@ -87,11 +87,8 @@ final class DescribeTopicPartitionsHandlerTest {
         assertEquals("b", answer.topics().getFirst().name());
         assertEquals(0, answer.topics().getFirst().partitions().getFirst().partitionIndex());
         assertTrue(ask(List.of(), 100, new Cursor("zz", 0)).topics().isEmpty());
-        assertTrue(ask(List.of("c"), 100, new Cursor("c", -3))
-                        .topics()
-                        .getFirst()
-                        .partitions()
-                        .size()
-                == 1);
+        assertEquals(
+                ErrorCode.INVALID_REQUEST.code(),
+                ask(List.of("c"), 100, new Cursor("c", -3)).topics().getFirst().errorCode());
     }
 }

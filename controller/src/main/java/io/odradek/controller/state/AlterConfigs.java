@@ -64,7 +64,6 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
 
     private List<MetadataRecord> alter(View view, Draft draft, Item item) throws Refusal {
         ConfigResource resource = item.resource();
-        exists(view, resource);
         Map<String, String> before = draft.image().configsOf(resource);
         Map<String, String> after = replaceAll ? new HashMap<>() : new HashMap<>(before);
         Set<String> keys = new HashSet<>();
@@ -73,6 +72,12 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                 throw new Refusal(
                         ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " is named twice for one resource.");
             }
+            if (operation.value() == null && operation.kind() != Kind.DELETE) {
+                throw new Refusal(ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " has no value.");
+            }
+        }
+        exists(view, resource);
+        for (Operation operation : item.operations()) {
             apply(view, resource, operation, after);
         }
         switch (resource.type()) {
@@ -102,6 +107,9 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
     private static void exists(View view, ConfigResource resource) throws Refusal {
         switch (resource.type()) {
             case TOPIC -> {
+                if (resource.name().isEmpty()) {
+                    throw new Refusal(ErrorCode.INVALID_REQUEST, "A topic resource needs the name of a topic.");
+                }
                 if (view.image().topic(resource.name()).isEmpty()) {
                     throw new Refusal(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + resource.name() + "' does not exist.");

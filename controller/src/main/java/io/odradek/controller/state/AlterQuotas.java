@@ -67,7 +67,7 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
         Set<String> keys = new HashSet<>();
         for (Operation operation : operations) {
             String key = operation.key();
-            if (!known.contains(key)) {
+            if (operation.value() != null && !known.contains(key)) {
                 throw invalid("Invalid configuration key " + key + "; known here are " + known + ".");
             }
             if (!keys.add(key)) {

@@ -72,13 +72,8 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
         List<AddPartitionsToTxnTopic> topics = request.v3AndBelowTopics();
         ClusterImage image = metadata.current();
         if (!topics.stream().allMatch(topic -> exists(image, topic))) {
-            responder.reply(client(topics.stream()
-                    .map(topic -> result(
-                            topic,
-                            exists(image, topic)
-                                    ? ErrorCode.OPERATION_NOT_ATTEMPTED.code()
-                                    : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code()))
-                    .toList()));
+            responder.reply(client(
+                    topics.stream().map(topic -> notAttempted(image, topic)).toList()));
             return;
         }
         Producer by = new Producer(request.v3AndBelowProducerId(), request.v3AndBelowProducerEpoch());
@@ -92,10 +87,26 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
     }
 
     private static boolean exists(ClusterImage image, AddPartitionsToTxnTopic topic) {
-        return image.topic(topic.name())
-                .filter(found -> topic.partitions().stream()
-                        .allMatch(p -> p >= 0 && p < found.partitions().size()))
-                .isPresent();
+        return image.topic(topic.name()).isPresent()
+                && topic.partitions().stream().allMatch(p -> exists(image, topic.name(), p));
+    }
+
+    private static boolean exists(ClusterImage image, String topic, int partition) {
+        return partition >= 0
+                && partition
+                        < image.topic(topic).map(it -> it.partitions().size()).orElse(0);
+    }
+
+    private static AddPartitionsToTxnTopicResult notAttempted(ClusterImage image, AddPartitionsToTxnTopic topic) {
+        return new AddPartitionsToTxnTopicResult(
+                topic.name(),
+                topic.partitions().stream()
+                        .map(p -> new AddPartitionsToTxnPartitionResult(
+                                p,
+                                exists(image, topic.name(), p)
+                                        ? ErrorCode.OPERATION_NOT_ATTEMPTED.code()
+                                        : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code()))
+                        .toList());
     }
 
     private static Map<String, List<Integer>> byTopic(List<AddPartitionsToTxnTopic> topics) {

@@ -46,6 +46,11 @@ final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactio
         Gather.<String, TransactionState>each(
                 request.transactionalIds(),
                 (id, to) -> {
+                    if (id.isEmpty()) {
+                        to.fail(ErrorCode.INVALID_REQUEST);
+                        return;
+                    }
+
                     Step<TransactionCoordinator, TransactionState> step =
                             (coordinator, reply, _, out) -> coordinator.describe(id, reply, out);
                     coordinators.ask(id, Access.READ, step, new Answer<>(to::send, error -> failed(id, error)));

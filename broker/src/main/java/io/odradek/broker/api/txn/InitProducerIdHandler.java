@@ -44,7 +44,9 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
     @Override
     public void handle(RequestContext context, InitProducerIdRequest request, Responder responder) {
         @Nullable String transactionalId = request.transactionalId();
-        if (transactionalId == null) {
+        if ((request.producerId() == -1) != (request.producerEpoch() == -1)) {
+            responder.reply(error(ErrorCode.INVALID_REQUEST.code()));
+        } else if (transactionalId == null) {
             identities
                     .ids()
                     .next(id -> responder.reply(

@@ -46,12 +46,17 @@ final class PartitionTransactions {
         this.check = check;
     }
 
-    /** Whether records belong to a transaction, and so must be {@link #admit admitted}. */
+    /** Whether records belong to a transaction or come from a producer with an open one, and so must be {@link #admit admitted}. */
     boolean concern(ByteBuffer records) {
         return records.remaining() >= BatchFormat.RECORDS
                 && view.wrap(records, records.position()).magic() == BatchFormat.CURRENT_MAGIC
-                && view.isTransactional()
-                && view.hasProducerId();
+                && view.hasProducerId()
+                && (view.isTransactional() || (!started.isEmpty() && hasOpenTransaction(view.producerId())));
+    }
+
+    private boolean hasOpenTransaction(long producerId) {
+        @Nullable ProducerState known = partition.log().producer(producerId);
+        return known != null && known.isInTransaction();
     }
 
     /**
@@ -60,6 +65,16 @@ final class PartitionTransactions {
      */
     boolean admit(AppendBatch batch, AppendBatch.Item item, Runnable write) {
         view.wrap(item.records(), item.records().position());
+        if (!view.isTransactional()) {
+            batch.answer(
+                    item.index(),
+                    AppendAnswer.refused(
+                            ErrorCode.INVALID_TXN_STATE,
+                            "The batch is not transactional, but its producer has an open transaction.",
+                            -1,
+                            -1));
+            return true;
+        }
         Applicant applicant = new Applicant(batch, item, write);
         enter(new TransactionalWriter(batch.client(), view.producerId(), view.producerEpoch()), applicant);
         applicant.waits = !applicant.answered;
