@@ -1,0 +1,182 @@
+package io.odradek.it.differential;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * A difference with what led to it, and the conditions that {@link AcceptedDifferences} puts on those.
+ *
+ * @param history Apache's exchanges so far; the last one has the difference
+ */
+record DifferenceContext(Difference difference, List<Exchange> history) {
+    Struct request() {
+        return history.getLast().request();
+    }
+
+    /** Apache's whole response. */
+    Struct response() {
+        return history.getLast().response();
+    }
+
+    Struct apache() {
+        return difference.inApache();
+    }
+
+    Struct odradek() {
+        return difference.inOdradek();
+    }
+
+    /** The earlier exchanges of these APIs, the latest first. */
+    Stream<Exchange> earlier(ApiKeys... apis) {
+        return history.reversed().stream().skip(1).filter(it -> List.of(apis).contains(it.api()));
+    }
+
+    boolean follows(ApiKeys... apis) {
+        return earlier(apis).anyMatch(Exchange::succeeded);
+    }
+
+    /** A field of the batches in a Produce request. */
+    List<Object> produced(String field) {
+        return request().values("topicData.partitionData.records." + field);
+    }
+
+    boolean producesSeveralBatches() {
+        return request().all("topicData.partitionData").stream()
+                .anyMatch(it -> it.all("records").size() > 1);
+    }
+
+    /** The last successful heartbeat of the static member that sent this one. */
+    private Optional<Exchange> lastHeartbeatOfInstance() {
+        return earlier(history.getLast().api())
+                .filter(it -> it.succeeded()
+                        && it.request().text("instanceId").equals(request().text("instanceId")))
+                .findFirst();
+    }
+
+    boolean rejoinsWithOwnMemberId() {
+        return lastHeartbeatOfInstance()
+                .filter(it -> it.request().text("memberId").equals(request().text("memberId")))
+                .isPresent();
+    }
+
+    /** Whether a heartbeat reports less than the member was last assigned. */
+    boolean hasAssignmentInFlight() {
+        return request().number("memberEpoch") > 0
+                && request().get("topicPartitions") != null
+                && earlier(ApiKeys.CONSUMER_GROUP_HEARTBEAT)
+                        .map(Exchange::response)
+                        .filter(it -> it.get("assignment") != null
+                                && it.text("memberId").equals(request().text("memberId")))
+                        .limit(1)
+                        .anyMatch(it -> !it.all("assignment.topicPartitions")
+                                .equals(request().all("topicPartitions")));
+    }
+
+    /** Whether a classic member joins with other values in a field than it last did. */
+    boolean rejoinsWithOther(String path) {
+        return earlier(ApiKeys.JOIN_GROUP)
+                .filter(it -> it.succeeded()
+                        && it.request().text("groupInstanceId").equals(request().text("groupInstanceId")))
+                .limit(1)
+                .anyMatch(it -> !it.request().values(path).equals(request().values(path)));
+    }
+
+    boolean restartsWithOtherTopics() {
+        return request().text("memberId").isEmpty()
+                && request().get("groupInstanceId") != null
+                && rejoinsWithOther("protocols.metadata.topics");
+    }
+
+    /** Whether a classic join was refused, and no member has joined since. */
+    boolean followsRefusedJoin() {
+        return earlier(ApiKeys.JOIN_GROUP, ApiKeys.CONSUMER_GROUP_HEARTBEAT)
+                .takeWhile(it -> !it.succeeded())
+                .anyMatch(it -> it.response().hasError(Errors.INCONSISTENT_GROUP_PROTOCOL));
+    }
+
+    boolean followsLeaveOfStreamsMember() {
+        return earlier(ApiKeys.STREAMS_GROUP_HEARTBEAT)
+                .filter(Exchange::succeeded)
+                .map(it -> it.request().number("memberEpoch"))
+                .takeWhile(epoch -> epoch < 0)
+                .anyMatch(epoch -> epoch == -1);
+    }
+
+    /** Whether the offset that Odradek returns was committed after a transactional commit. */
+    boolean supersedesPendingOffset() {
+        return earlier(ApiKeys.OFFSET_COMMIT, ApiKeys.TXN_OFFSET_COMMIT)
+                .dropWhile(it -> !it.request()
+                        .values("topics.partitions.committedOffset")
+                        .contains(odradek().number("committedOffset")))
+                .skip(1)
+                .anyMatch(it -> it.api() == ApiKeys.TXN_OFFSET_COMMIT);
+    }
+
+    /** Whether a producer claims another epoch than the one that it was last given. */
+    boolean claimsWrongEpoch() {
+        return earlier(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN)
+                .map(Exchange::response)
+                .filter(it -> it.text("producerId").equals(request().text("producerId")))
+                .limit(1)
+                .anyMatch(it -> it.number("producerEpoch") != request().number("producerEpoch"));
+    }
+
+    /** Whether the coordinator refused an earlier batch of this producer with a lower sequence. */
+    boolean followsUnverifiedBatch() {
+        Struct batch = request().first("topicData.partitionData.records");
+        return earlier(ApiKeys.PRODUCE)
+                .filter(it -> it.response()
+                        .first("responses.partitionResponses")
+                        .text("errorCode")
+                        .matches("INVALID_TXN_STATE|TRANSACTION_ABORTABLE|INVALID_PRODUCER_EPOCH"))
+                .map(it -> it.request().first("topicData.partitionData.records"))
+                .anyMatch(it -> it.text("producerId").equals(batch.text("producerId"))
+                        && it.number("sequence") < batch.number("sequence"));
+    }
+
+    /** Whether {@code api} has succeeded since {@code other} last did. */
+    boolean isLater(ApiKeys api, ApiKeys other) {
+        return earlier(api, other).filter(Exchange::succeeded).limit(1).anyMatch(it -> it.api() == api);
+    }
+
+    /** Whether a fetch of several partitions, or its session, has a size limit below one batch. */
+    boolean competesForOversizedBatch() {
+        Stream<Exchange> session = request().number("sessionEpoch") > 0 ? earlier(ApiKeys.FETCH) : Stream.empty();
+        return response().all("responses.partitions").size() > 1
+                && Stream.concat(Stream.of(request()), session.map(Exchange::request))
+                        .anyMatch(it -> it.number("maxBytes") <= 1
+                                || it.all("topics.partitions").stream()
+                                        .anyMatch(partition -> partition.number("partitionMaxBytes") <= 1));
+    }
+
+    boolean fetchesFromFutureEpoch() {
+        return request().all("topics.partitions").stream()
+                .anyMatch(it -> it.number("partition") == apache().number("partitionIndex")
+                        && it.number("lastFetchedEpoch") > 0);
+    }
+
+    /** Whether a share group's start offsets were reset or deleted after it had fetched. */
+    boolean followsResetOfShareGroup() {
+        return earlier(
+                        ApiKeys.SHARE_FETCH,
+                        ApiKeys.DELETE_GROUPS,
+                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                        ApiKeys.ALTER_SHARE_GROUP_OFFSETS)
+                .dropWhile(it -> it.api() == ApiKeys.SHARE_FETCH
+                        || !(it.response().succeeded()
+                                || it.response().values("results.errorCode").contains(Errors.NONE)))
+                .anyMatch(it -> it.api() == ApiKeys.SHARE_FETCH);
+    }
+
+    /** Whether the last classic generation, which has a leader, never got its assignment. */
+    boolean convertedDuringRebalance() {
+        return earlier(ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP)
+                .filter(Exchange::succeeded)
+                .limit(1)
+                .anyMatch(it -> it.api() == ApiKeys.JOIN_GROUP
+                        && !it.response().text("leader").isEmpty());
+    }
+}
