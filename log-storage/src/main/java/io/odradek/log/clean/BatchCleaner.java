@@ -83,7 +83,7 @@ final class BatchCleaner {
 
     /** Only the scanned part is known to be committed. */
     private @Nullable ByteBuffer decided(RecordBatchView batch, @Nullable ByteBuffer remains) {
-        return remains != null && batch.isTransactional() && batch.lastOffset() >= from
+        return remains != null && batch.isTransactional() && from < to && batch.lastOffset() >= from
                 ? BatchRewrite.committed(remains)
                 : remains;
     }

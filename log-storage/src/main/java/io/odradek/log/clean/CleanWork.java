@@ -26,7 +26,7 @@ public final class CleanWork {
     private final ProducerTail producers;
     private final CleanRules rules;
     private final long nowMs;
-    private final SurvivingAborts aborts = new SurvivingAborts();
+    private SurvivingAborts aborts = new SurvivingAborts();
     private @Nullable SourceReader source;
     private boolean scanEnded;
     private @Nullable BatchCleaner cleaner;
@@ -138,6 +138,12 @@ public final class CleanWork {
     /** The last tombstone or marker that stayed only for the sake of other replicas; -1 if none. */
     public long lastWithheld() {
         return cleaner == null ? -1 : cleaner.lastWithheld();
+    }
+
+    /** The next copy begins at the log's start again. */
+    public void restartCopies() {
+        cleaner = null;
+        aborts = new SurvivingAborts();
     }
 
     /** Copies a piece; at the end makes the copy durable, or drops one that changes nothing. */

@@ -304,8 +304,10 @@ public final class Cleaning {
                 .toList();
     }
 
-    /** Its segments went meanwhile: the copy is of no use. */
+    /** Retention has deleted some of its segments, so the copy is of no use. The others still have to be compacted. */
     private CleaningStep skip(Group made) {
+        work.restartCopies();
+        cursor = parts.segments.baseOffset(0);
         group = null;
         phase = Phase.COPY;
         long base = made.bases.getFirst();

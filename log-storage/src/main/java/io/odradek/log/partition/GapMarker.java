@@ -10,7 +10,6 @@ import java.nio.file.Path;
  * must not take those for corrupt base offsets. Confined to its log.
  */
 final class GapMarker {
-    private static final String SUFFIX = ".gaps";
 
     private final LogParts parts;
     private long below;
@@ -20,7 +19,7 @@ final class GapMarker {
     }
 
     void found(Path file) {
-        below = Math.max(below, SegmentFiles.offset(file, SUFFIX).orElse(0));
+        below = Math.max(below, SegmentFiles.offset(file, SegmentFiles.GAPS).orElse(0));
     }
 
     /** Whether the batch at {@code found} looks like one at {@code expected} with a flipped bit. */
@@ -55,6 +54,6 @@ final class GapMarker {
     }
 
     private Path path(long offset) {
-        return SegmentFiles.of(parts.directory, offset, SUFFIX);
+        return SegmentFiles.of(parts.directory, offset, SegmentFiles.GAPS);
     }
 }

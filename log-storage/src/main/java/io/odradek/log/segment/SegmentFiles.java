@@ -22,6 +22,9 @@ public final class SegmentFiles {
     /** An empty file: Apache Kafka wrote the segments below its offset, and its compaction leaves gaps between them. */
     public static final String IMPORTED = ".imported";
 
+    /** An empty file: below its offset, compaction may have left gaps between batches. */
+    public static final String GAPS = ".gaps";
+
     /** Behind a suffix above: a compacted copy that is not part of the log yet. */
     public static final String CLEANED = ".cleaned";
 

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.clean.CleanPlan;
+import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.DeliveryRules;
+import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.SimulatedCrash;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -166,5 +169,43 @@ final class CompactedTransactionsTest {
         var follower = new ScriptedLog();
         follower.fetch(leader, 100);
         assertEquals(1, follower.log().producers().getFirst().epoch());
+    }
+
+    @Test
+    void segmentsThatRetentionLeavesOfAGroupAreStillCompacted() throws IOException {
+        var merging = new CleanRules(0, 0, Long.MAX_VALUE, 100, 1 << 20, 1000);
+        for (int steps = 0; steps < 15; steps++) {
+            var log = new ScriptedLog();
+            log.put("old=1");
+            log.roll();
+            log.put("a=1");
+            log.put("a=2");
+            log.putInTransaction(1, "x=aborted");
+            log.end(1, false);
+            log.roll();
+            log.replica.flush();
+            var plan = (CleanPlan.Clean) log.log().planCleaning(merging, 7, log.nowMs);
+            log.replica.cleaning = log.log().beginCleaning(plan, merging, new OffsetMap(1000, 1, 10), log.nowMs);
+            log.replica.clean(steps);
+            log.log().advanceLogStart(1, log.nowMs).run();
+            log.replica.clean(Integer.MAX_VALUE);
+            assertEquals(List.of("a=2"), log.committed(), "after step " + steps);
+        }
+    }
+
+    @Test
+    void removingTombstonesDoesNotCommitTheBatchAtTheLogStart() throws IOException {
+        var log = new ScriptedLog();
+        log.log().allowRemovalBelow(0);
+        log.put("a");
+        log.rollAndClean();
+        log.rollAndClean();
+        log.putInTransaction(1, "x=aborted", "y=aborted");
+        log.roll();
+        log.log().advanceLogStart(4, log.nowMs).run();
+        log.log().allowRemovalBelow(4);
+        assertTrue(log.clean(100));
+        log.end(1, false);
+        assertEquals(List.of(), log.committed());
     }
 }

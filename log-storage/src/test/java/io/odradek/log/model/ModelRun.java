@@ -32,6 +32,7 @@ import java.util.SplittableRandom;
 /** One random life of a partition with up to three replicas. The replica that a step touches is checked after it. */
 final class ModelRun {
     private static final int STEPS = 80;
+    private static final List<Integer> RARE_FACTORS = List.of(0, 0, 0, 1, 1, 1, 4);
 
     private enum Step {
         WRITE(8),
@@ -65,6 +66,7 @@ final class ModelRun {
     private final CleanRules rules;
     private final Workload workload;
     private final long delayMs;
+    private final int cleanerSlowness;
     private Replica leader;
     private int epoch;
     private long nowMs = 10_000;
@@ -76,6 +78,7 @@ final class ModelRun {
     ModelRun(long seed, boolean traces) throws IOException {
         this.random = new SplittableRandom(seed);
         this.traces = traces;
+        cleanerSlowness = random.nextInt(4);
         delayMs = random.nextInt(6) == 0 ? random.nextInt(1, 400) : 0;
         var batchRules = new BatchRules(
                 1 << 20,
@@ -104,10 +107,9 @@ final class ModelRun {
         }
         leader = replicas.getFirst();
         for (Step step : Step.values()) {
-            // Each run omits some of the rare steps, so that the others reach deeper states.
-            if (step.weight > 2 || random.nextInt(3) > 0) {
-                steps.addAll(Collections.nCopies(step.weight, step));
-            }
+            // Each run omits some of the rare steps and favours others, to reach deeper states.
+            int factor = step.weight > 2 ? 1 : RARE_FACTORS.get(random.nextInt(RARE_FACTORS.size()));
+            steps.addAll(Collections.nCopies(step.weight * factor, step));
         }
     }
 
@@ -117,8 +119,14 @@ final class ModelRun {
             Step step = steps.get(random.nextInt(steps.size()));
             Replica replica = switch (step) {
                 case WRITE, COMMIT, DELETE_RECORDS, RETENTION -> leader;
+                case FETCH ->
+                    replicas.get((replicas.indexOf(leader) + random.nextInt(1, Math.max(2, replicas.size())))
+                            % replicas.size());
                 default -> replicas.get(random.nextInt(replicas.size()));
             };
+            if (replica == leader && (step == Step.FETCH || step == Step.REASSIGN)) {
+                continue;
+            }
             trace(step, replica);
             try {
                 take(step, replica);
@@ -154,12 +162,12 @@ final class ModelRun {
             }
             case COMMIT -> commit(leader.history.end() - (random.nextBoolean() ? 0 : random.nextInt(8)));
             case FETCH -> {
-                for (int left = random.nextInt(1, 6); left > 0 && replica != leader; left--) {
+                for (int left = random.nextInt(1, 6); left > 0; left--) {
                     fetch(replica);
                 }
             }
             case CLEAN -> {
-                var _ = clean(replica, random.nextInt(3) == 0 ? random.nextInt(12) : Integer.MAX_VALUE);
+                var _ = clean(replica, random.nextInt(3) < cleanerSlowness ? random.nextInt(12) : Integer.MAX_VALUE);
             }
             case FLUSH -> replica.beginFlush(random.nextBoolean());
             case SAVE_CHECKPOINTS -> replica.saveCheckpoints(false);
@@ -170,11 +178,8 @@ final class ModelRun {
             case DELETE_RECORDS -> deleteBelow(random.nextLong(leader.highWatermark + 1));
             case RETENTION -> retain();
             case ELECT -> elect(replica);
-            case REASSIGN -> {
-                if (replica != leader) {
-                    replicas.set(replicas.indexOf(replica), new Replica(new SimDisk(random.split()), config, nowMs));
-                }
-            }
+            case REASSIGN ->
+                replicas.set(replicas.indexOf(replica), new Replica(new SimDisk(random.split()), config, nowMs));
             case RESTART -> {
                 replica.restartCleanly(nowMs);
                 restarted(replica);

@@ -31,7 +31,7 @@ import java.util.UUID;
 public final class LogTransfer {
     /** Apache Kafka would neither update nor delete them. */
     private static final List<String> OWN_FILES =
-            List.of(SegmentFiles.IMPORTED, SegmentFiles.CHECKSUMS, SegmentFiles.LOG_START);
+            List.of(SegmentFiles.IMPORTED, SegmentFiles.CHECKSUMS, SegmentFiles.LOG_START, SegmentFiles.GAPS);
 
     /** How a segment gets there. */
     public enum Way {
