@@ -125,14 +125,16 @@ final class LogTrim {
         try {
             begin(offset);
             parts.ticket.throwAway();
-            if (start > offset) {
+
+            boolean several = parts.segments.count() > 1;
+            Segment last = parts.segments.active();
+            boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();
+            if (start > 0 && start >= parts.offsets.logStart() && (!ahead || parts.startMarker.offset() >= 0)) {
+                // A crash may neither bring back an older marker nor forget the start.
                 parts.startMarker.advance(start, parts.startMarker.generation());
             } else {
                 parts.startMarker.clear();
             }
-            boolean several = parts.segments.count() > 1;
-            Segment last = parts.segments.active();
-            boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();
             deleteSnapshotsAbove(-1, several);
             while (parts.segments.count() > 1) {
                 Segment.deleteFiles(parts.disk, parts.directory, parts.segments.removeLast());

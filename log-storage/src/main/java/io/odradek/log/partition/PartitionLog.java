@@ -380,7 +380,7 @@ public final class PartitionLog {
         if (batch.baseOffset() < end) {
             return "The leader sent offset " + batch.baseOffset() + " where " + end + " is next";
         }
-        if (batch.leaderEpoch() >= 0 && !parts.epochs.mayFollow(batch.leaderEpoch(), end)) {
+        if (batch.leaderEpoch() >= 0 && !parts.epochs.mayFollow(batch.leaderEpoch(), logEndOffset())) {
             return "The leader sent epoch "
                     + batch.leaderEpoch()
                     + " at offset "

@@ -99,10 +99,14 @@ final class SegmentListing {
         while (bases.size() > 1) {
             Long second = bases.higher(bases.first());
             if (second == null || second > logStart) {
-                return;
+                break;
             }
             Segment.deleteFiles(disk, directory, bases.first());
             bases.pollFirst();
+        }
+        if (!bases.isEmpty()) {
+            // Replay from such a snapshot would miss the markers in the deleted segments.
+            parts.snapshots.deleteBelow(bases.first(), List.of());
         }
     }
 }

@@ -247,6 +247,9 @@ final class ModelRun {
             follower.flush();
         }
         long startBefore = log.logStartOffset();
+        if (startBefore == log.logEndOffset()) {
+            follower.mayLoseAllSegments();
+        }
         List<ByteBuffer> response = new ArrayList<>();
         leader.withoutCrash(() -> {
             if (leader.log.read(log.logEndOffset(), random.nextInt(700), Long.MAX_VALUE, true)

@@ -74,7 +74,7 @@ final class Replica {
                 log.logStartOffset(),
                 log.cleanedTo(),
                 Math.min(highWatermark, log.flushedOffset()),
-                false);
+                true);
     }
 
     void truncateTo(long offset) throws IOException {
@@ -83,6 +83,9 @@ final class Replica {
             flush();
         }
         durable = Math.min(durable, offset);
+        if (offset <= log.logStartOffset()) {
+            mayLoseAllSegments();
+        }
         log.truncateTo(offset);
         flush();
     }
@@ -92,6 +95,12 @@ final class Replica {
         endFlush();
         durable = 0;
         saved = new OpenInfo(false, saved.recoveryPoint(), saved.logStartOffset(), saved.cleanedTo());
+    }
+
+    /** A crash while an empty log replaces its segment may leave none. Recovery cannot tell that from a loss. */
+    void mayLoseAllSegments() {
+        saved = new OpenInfo(
+                false, saved.recoveryPoint(), saved.logStartOffset(), saved.cleanedTo(), saved.durableOffset(), false);
     }
 
     /** Runs up to so many steps of the current compaction. */
@@ -140,7 +149,13 @@ final class Replica {
         flush = null;
         OpenInfo info = saved;
         saved = new OpenInfo(
-                false, info.recoveryPoint(), info.logStartOffset(), info.cleanedTo(), info.durableOffset(), false);
+                false,
+                info.recoveryPoint(),
+                info.logStartOffset(),
+                info.cleanedTo(),
+                info.durableOffset(),
+                info.expected());
+
         log = PartitionLog.open(disk, DIRECTORY, config, info, nowMs);
         LogIntegrity integrity = log.integrity();
         assertTrue(
