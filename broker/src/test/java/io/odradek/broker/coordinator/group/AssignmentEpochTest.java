@@ -63,4 +63,19 @@ final class AssignmentEpochTest {
         assertEquals(ErrorCode.NONE, commit("A", 2, 0));
         assertEquals(ErrorCode.NONE, commit("A", 2, 1));
     }
+
+    @Test
+    void aPartitionThatWasRevokedAndRegainedRefusesCommitsFromBefore() {
+        b.leave(-1);
+        int before = a.beat().memberEpoch();
+        ConsumerClient c = new ConsumerClient(coordinator, "C", "t");
+        c.beat();
+        a.beat();
+        assertEquals("t-0 t-1", a.owned());
+        c.leave(-1);
+        a.beat();
+        assertEquals("t-0 t-1 t-2 t-3", a.owned());
+        assertEquals(ErrorCode.NONE, commit("A", before, 0));
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", before, 3));
+    }
 }

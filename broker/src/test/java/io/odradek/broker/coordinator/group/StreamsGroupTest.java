@@ -171,6 +171,16 @@ final class StreamsGroupTest {
     }
 
     @Test
+    void aMemberThatRestartsBetweenHeartbeatsGetsItsTasksBack() {
+        settle(b, a);
+        List<String> had = b.active();
+        b.leave(-1);
+        assertEquals("Assigning", state());
+        var _ = b.beat();
+        assertEquals(had, b.active());
+    }
+
+    @Test
     void anotherTopologyWaitsUntilTheGroupIsEmpty() {
         settle(a);
         b.saying = request -> request.topology(StreamsSamples.topology(StreamsSamples.splitter("t")));

@@ -102,7 +102,13 @@ final class ClassicMembers {
 
     /** Whether there is a new epoch, it has partitions to give up, or all that it waits for is free now. */
     private boolean mustJoinAgain(ConsumerGroup group, Member member, ClusterImage image, Now now, Effects out) {
-        rebalancer.refresh(group, image, now, out);
+        if (!isBehind(group, member)) {
+            rebalancer.refresh(group, image, now, out);
+        }
+        return isBehind(group, member);
+    }
+
+    private static boolean isBehind(ConsumerGroup group, Member member) {
         return switch (member.current().state()) {
             case UNREVOKED_PARTITIONS -> true;
             case STABLE -> group.epoch() > member.epoch();

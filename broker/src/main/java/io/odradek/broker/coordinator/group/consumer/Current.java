@@ -31,7 +31,9 @@ record Current(
 
     /** At {@code newEpoch}, with these partitions. */
     Current at(int newEpoch, MemberState newState, PartitionSet assigned) {
-        return new Current(newEpoch, epoch, newState, assigned, PartitionSet.EMPTY, since.holding(assigned, newEpoch));
+        // A partition that it has revoked and gets back counts as new.
+        AssignmentEpochs kept = since.holding(this.assigned, epoch);
+        return new Current(newEpoch, epoch, newState, assigned, PartitionSet.EMPTY, kept.holding(assigned, newEpoch));
     }
 
     /** It is to keep only {@code kept} before it gets any further. */

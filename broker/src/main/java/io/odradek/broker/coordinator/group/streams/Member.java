@@ -4,6 +4,7 @@ import io.odradek.wire.coordinator.StreamsGroupMemberMetadataValue;
 import io.odradek.wire.coordinator.StreamsGroupMemberMetadataValue.KeyValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** One stream thread, as its three records say. */
@@ -42,8 +43,10 @@ record Member(String id, StreamsGroupMemberMetadataValue profile, Assignment tar
                 .collect(Collectors.toMap(KeyValue::key, KeyValue::value, (_, later) -> later));
     }
 
-    /** Whether the assignor would treat the two alike. */
+    /** Whether the two run in the same place, so that the group needs no new epoch. */
     boolean isPlacedLike(Member other) {
-        return process().equals(other.process()) && tags().equals(other.tags());
+        return process().equals(other.process())
+                && tags().equals(other.tags())
+                && Objects.equals(profile.rackId(), other.profile.rackId());
     }
 }

@@ -48,7 +48,7 @@ final class Sessions {
     /** Its tasks go to the others. */
     void end(StreamsGroup group, String memberId, Moment at) {
         erase(group, memberId, at);
-        targets.update(group, true, at);
+        targets.memberLeft(group, at);
     }
 
     void erase(StreamsGroup group, String memberId, Moment at) {

@@ -56,6 +56,17 @@ final class Targets {
         }
     }
 
+    /** The next heartbeat assigns its tasks, so a member that restarts before then gets them back at once. */
+    void memberLeft(StreamsGroup group, Moment at) {
+        if (group.isEmpty()) {
+            update(group, true, at);
+        } else {
+            at.append(StreamsRecords.metadata(
+                    group.groupId(),
+                    group.metadata().toBuilder().epoch(group.epoch() + 1).build()));
+        }
+    }
+
     /** Whether a task can move now that the member has been warming up. */
     boolean hasWarmedUp(StreamsGroup group, Member member, Moment at) {
         String groupId = group.groupId();
