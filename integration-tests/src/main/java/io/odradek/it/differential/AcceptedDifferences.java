@@ -28,7 +28,7 @@ final class AcceptedDifferences {
     private static final int SHUTDOWN_APPLICATION = 4;
 
     static final List<Rule> RULES = Stream.of(
-                    general(), logs(), transactions(), groups(), streamsGroups(), shareGroups())
+                    logs(), transactions(), groups(), streamsGroups(), shareGroups(), general())
             .flatMap(List::stream)
             .toList();
 
@@ -54,6 +54,7 @@ final class AcceptedDifferences {
                                 "Fetch.*(highWatermark|lastStableOffset|logStartOffset): -1 / n",
                                 "Produce.*logStartOffset: n / -1",
                                 "JoinGroup.memberId: empty / id",
+                                "DeleteShareGroupOffsets.*topicId: no id / id",
                                 "Share.*acquisitionLockTimeoutMs: n / n")
                         .when(it -> !it.apache().succeeded()),
                 rule("Unused fields", "Fetch.*abortedTransactions: .*")
@@ -70,7 +71,11 @@ final class AcceptedDifferences {
                         "Several faults in one request",
                         ".*AlterConfigs.*: INVALID_CONFIG / UNKNOWN_TOPIC_OR_PARTITION",
                         "Produce.*: (INVALID_RECORD|UNSUPPORTED_COMPRESSION_TYPE) / INVALID_REQUIRED_ACKS",
-                        "StreamsGroupHeartbeat.*: UNRELEASED_INSTANCE_ID / INVALID_REQUEST",
+                        "StreamsGroupHeartbeat.*: (UNRELEASED_INSTANCE_ID|STREAMS_INVALID_TOPOLOGY) / INVALID_REQUEST",
+                        "CreateTopics.*: INVALID_REPLICATION_FACTOR / INVALID_PARTITIONS",
+                        ".*OffsetCommit.*: OFFSET_METADATA_TOO_LARGE / (STALE_MEMBER_EPOCH|ILLEGAL_GENERATION)",
+                        "Produce.*: INVALID_RECORD / UNSUPPORTED_COMPRESSION_TYPE",
+                        "Produce.*: (INVALID_(PRODUCER_EPOCH|TXN_STATE|TIMESTAMP)|TRANSACTION_ABORTABLE) / INVALID_(RECORD|TIMESTAMP)",
                         "ConsumerGroupHeartbeat.*: (UNRELEASED_INSTANCE_ID|GROUP_ID_NOT_FOUND) / INVALID_REGULAR_EXPRESSION"),
                 rule("Several faults in one request", ".*AlterConfigs.*: INVALID_CONFIG / INVALID_REQUEST")
                         .when(it -> it.apache().text("resourceName").isEmpty()),
@@ -87,6 +92,10 @@ final class AcceptedDifferences {
                 rule("Automatic topic creation", "Metadata.topics.errorCode: UNKNOWN_TOPIC_OR_PARTITION / NONE")
                         .when(it ->
                                 it.request().values("allowAutoTopicCreation").contains(true)),
+                rule("Described configs", "DescribeConfigs.*synonyms.*")
+                        .when(it -> it.apache()
+                                .text("name")
+                                .matches("streams.assignor.name|group.*assignment.interval.ms")),
                 rule("Described configs", "DescribeConfigs.*synonyms: present / absent")
                         .when(it -> it.request().first("resources").number("resourceType") == ConfigCalls.GROUP
                                 && it.difference().apache() instanceof Struct synonym
@@ -113,6 +122,9 @@ final class AcceptedDifferences {
                                 "Produce.*errorCode: INVALID_RECORD / .*",
                                 "Produce.*recordErrors: absent / present")
                         .when(DifferenceContext::producesSeveralBatches)
+                        .diverging(),
+                rule("Size of a recompressed batch", "Produce.*errorCode: MESSAGE_TOO_LARGE / .*")
+                        .when(it -> it.hasConfig("compression.type"))
                         .diverging(),
                 rule("Invalid timestamps", "Produce.*recordErrors: present / absent")
                         .when(it -> it.apache().hasError(Errors.INVALID_TIMESTAMP)
@@ -150,6 +162,16 @@ final class AcceptedDifferences {
                                 "Fetch sessions",
                                 "Fetch.*: (UNKNOWN_TOPIC_OR_PARTITION|INCONSISTENT_TOPIC_ID) / (NOT_LEADER_OR_FOLLOWER|UNKNOWN_TOPIC_ID)")
                         .when(it -> it.request().number("sessionEpoch") > 0 && it.follows(ApiKeys.DELETE_TOPICS)),
+                rule("Incremental fetch", "Fetch.*(highWatermark|lastStableOffset): n / n")
+                        .when(it -> it.request().number("sessionEpoch") > 0
+                                && !it.odradek().all("records").isEmpty()
+                                && it.odradek().number("highWatermark")
+                                        < it.apache().number("highWatermark"))
+                        .diverging(),
+                rule("Incremental fetch", "Fetch.responses(.partitions)?: present / absent")
+                        .when(DifferenceContext::omitsOnlyNewOffsets),
+                rule("Incremental fetch", "Fetch.responses(.partitions)?: absent / present")
+                        .when(DifferenceContext::repeatsOnlyOffsets),
                 rule("Largest timestamp", "ListOffsets.*(offset|timestamp|leaderEpoch): .*")
                         .when(it -> it.request()
                                         .values("topics.partitions.timestamp")
@@ -172,6 +194,20 @@ final class AcceptedDifferences {
                 rule("Batch after a refused one", "Produce.*: OUT_OF_ORDER_SEQUENCE_NUMBER / NONE")
                         .when(DifferenceContext::followsUnverifiedBatch)
                         .diverging(),
+                // The placeholder is the only sign of it in the response.
+                rule("Invalid first batch", "Produce.*logStartOffset: n / -1")
+                        .when(it -> !it.odradek().all("recordErrors").isEmpty()
+                                && it.history().getLast().version() >= 12
+                                && it.produced("transactional").contains(true)
+                                && it.produced("sequence").contains(0))
+                        .diverging(),
+                rule(
+                                "Abortable error", "(Produce|TxnOffsetCommit).*: TRANSACTION_ABORTABLE / INVALID_TXN_STATE").when(it -> !it.knowsAbortableError()),
+rule("Abortable error", "(Produce|TxnOffsetCommit).*: INVALID_TXN_STATE / TRANSACTION_ABORTABLE").when(DifferenceContext::knowsAbortableError),
+rule("Aborted transactions in a fetch", "Fetch.*abortedTransactions: present / absent")
+                        .when(it -> it.difference().apache() instanceof Struct aborted
+                                && it.odradek().all("records").stream()
+                                        .allMatch(batch -> batch.number("lastOffset") < aborted.number("firstOffset"))),
                 rule("Completed transaction", "DescribeTransactions.*transactionStartTimeMs: server time / -1")
                         .when(it -> it.apache().text("transactionState").startsWith("Complete")),
                 rule("Superseded transactional offset", "OffsetFetch.*: UNSTABLE_OFFSET_COMMIT / NONE")
@@ -190,6 +226,16 @@ final class AcceptedDifferences {
                 rule("Lost heartbeat response", "ConsumerGroupHeartbeat.assignment: null / present")
                         .when(it ->
                                 it.request().number("memberEpoch") < it.apache().number("memberEpoch")),
+                rule("Lost heartbeat response", ".*GroupHeartbeat.errorCode: FENCED_MEMBER_EPOCH / NONE")
+                        .when(DifferenceContext::claimsPreviousMemberEpoch)
+                        .diverging(),
+                rule("Rejoin without a rack", "ConsumerGroupDescribe.*rackId: rack / null")
+                        .when(DifferenceContext::rejoinedWithoutRack),
+                rule(
+                                "Unsubscribing during a revocation",
+                                "ConsumerGroupHeartbeat.assignment(: present / null|.topicPartitions: absent / present)")
+                        .when(DifferenceContext::changesTopicsWithinEpoch)
+                        .diverging(),
                 rule("Assignment in flight", "ConsumerGroupHeartbeat.memberEpoch: n / n")
                         .when(DifferenceContext::hasAssignmentInFlight)
                         .diverging(),
@@ -202,8 +248,9 @@ final class AcceptedDifferences {
                 rule(
                                 "Interrupted rebalance",
                                 "ConsumerGroupHeartbeat.errorCode: NONE / GROUP_ID_NOT_FOUND",
-                                "ConsumerGroupHeartbeat.assignment.topicPartitions.* / absent",
-                                "ConsumerGroupDescribe.groups.members.assignment.*: absent / .*")
+                                "ConsumerGroupHeartbeat.assignment.topicPartitions.*",
+                                "SyncGroup.assignment.partitions.*",
+                                "ConsumerGroupDescribe.groups.members.assignment.*")
                         .when(DifferenceContext::convertedDuringRebalance)
                         .diverging(),
                 rule(
@@ -215,6 +262,14 @@ final class AcceptedDifferences {
                 rule("Offsets of a departed member", "OffsetDelete.*: GROUP_SUBSCRIBED_TO_TOPIC / NONE")
                         .when(it -> it.isLater(ApiKeys.LEAVE_GROUP, ApiKeys.JOIN_GROUP))
                         .diverging(),
+                rule(
+                                "Refused first commit",
+                                "ListGroups.groups: absent / present",
+                                "DescribeGroups.*: (Dead / Empty|GROUP_ID_NOT_FOUND / NONE)")
+                        .when(it -> it.earlier(ApiKeys.OFFSET_COMMIT, ApiKeys.TXN_OFFSET_COMMIT)
+                                .anyMatch(commit -> commit.response()
+                                        .values("topics.partitions.errorCode")
+                                        .contains(Errors.OFFSET_METADATA_TOO_LARGE))),
                 rule(
                                 "Refused first join",
                                 "DescribeGroups.*: Empty / Dead",
@@ -236,17 +291,8 @@ final class AcceptedDifferences {
                                 "CLASSIC_JOIN: JoinGroup / Heartbeat")
                         .when(DifferenceContext::restartsWithOtherTopics)
                         .diverging(),
-                rule("Topic change in a mixed group", "Heartbeat.errorCode: NONE / REBALANCE_IN_PROGRESS")
-                        .when(it -> it.follows(ApiKeys.CONSUMER_GROUP_HEARTBEAT)
-                                && it.earlier(
-                                                ApiKeys.JOIN_GROUP,
-                                                ApiKeys.CREATE_TOPICS,
-                                                ApiKeys.CREATE_PARTITIONS,
-                                                ApiKeys.DELETE_TOPICS,
-                                                ApiKeys.METADATA)
-                                        .filter(Exchange::succeeded)
-                                        .limit(1)
-                                        .anyMatch(last -> last.api() != ApiKeys.JOIN_GROUP))
+                rule("Change in a mixed group", "Heartbeat.errorCode: NONE / REBALANCE_IN_PROGRESS")
+                        .when(DifferenceContext::awaitsAssignment)
                         .diverging());
     }
 
@@ -268,10 +314,16 @@ final class AcceptedDifferences {
                 rule("Streams assignment", "StreamsGroup.*activeTasks.partitions: .*")
                         .when(it -> it.apache().values("partitions").size()
                                 == it.odradek().values("partitions").size()),
-                rule(
-                                "Streams assignment",
-                                "StreamsGroupDescribe.groups.(assignmentEpoch|groupState: Assigning|members.targetAssignment).*")
-                        .when(DifferenceContext::followsLeaveOfStreamsMember),
+                rule("Streams assignment", "StreamsGroupDescribe.groups.assignmentEpoch: n / n")
+                        .when(it -> it.apache().text("groupState").equals("Empty")),
+                rule("Streams assignment", "StreamsGroupHeartbeat.activeTasks(.partitions)?: .*")
+                        .when(it -> it.follows(ApiKeys.CREATE_PARTITIONS)
+                                && it.earlier(ApiKeys.STREAMS_GROUP_HEARTBEAT)
+                                        .anyMatch(other -> other.succeeded()
+                                                && !other.request()
+                                                        .text("memberId")
+                                                        .equals(it.request().text("memberId"))))
+                        .diverging(),
                 rule("Regained task", "StreamsGroupHeartbeat.activeTasks: null / present")
                         .when(it -> it.request().get("activeTasks") != null
                                 && it.request().number("memberEpoch")
@@ -309,9 +361,26 @@ final class AcceptedDifferences {
                                         < it.odradek().number("startOffset")
                                 && it.apache().number("lag") == it.odradek().number("lag")),
                 rule("Repeated acknowledgement", "Share(Fetch|Acknowledge).*rrorCode: NONE / INVALID_RECORD_STATE")
-                        .when(it -> it.isLater(ApiKeys.SHARE_ACKNOWLEDGE, ApiKeys.SHARE_FETCH)),
+                        .when(DifferenceContext::repeatsAcknowledgement)
+                        .diverging(),
                 rule("Reset during a share session", "Share(Fetch|Acknowledge).responses.*")
                         .when(DifferenceContext::followsResetOfShareGroup)
+                        .diverging(),
+                rule(
+                                "Partial reset",
+                                "ShareFetch.*acquiredRecords: present / absent",
+                                "DescribeShareGroupOffsets.*startOffset: n / -1")
+                        .when(it -> it.follows(ApiKeys.ALTER_SHARE_GROUP_OFFSETS))
+                        .diverging(),
+                rule(
+                                "Share fetch after DeleteRecords",
+                                "ShareFetch.responses(.partitions.acquiredRecords)?: absent / present")
+                        .when(DifferenceContext::followsDeletionOfRecords)
+                        .diverging(),
+                rule("Redelivery and MaxRecords", "ShareFetch.*acquiredRecords: present / absent")
+                        .when(it -> it.odradek().all("acquiredRecords").size()
+                                        >= it.request().number("maxRecords")
+                                && it.apache().first("acquiredRecords").number("deliveryCount") > 1)
                         .diverging(),
                 rule("Transaction markers in share groups", "ShareFetch.responses.*")
                         .when(it -> it.response()

@@ -1,7 +1,10 @@
 package io.odradek.it.differential;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -124,14 +127,15 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
                 .anyMatch(it -> it.number("producerEpoch") != request().number("producerEpoch"));
     }
 
-    /** Whether the coordinator refused an earlier batch of this producer with a lower sequence. */
+    /** Whether an earlier batch of this producer with a lower sequence failed verification or was a duplicate. */
     boolean followsUnverifiedBatch() {
         Struct batch = request().first("topicData.partitionData.records");
         return earlier(ApiKeys.PRODUCE)
                 .filter(it -> it.response()
-                        .first("responses.partitionResponses")
-                        .text("errorCode")
-                        .matches("INVALID_TXN_STATE|TRANSACTION_ABORTABLE|INVALID_PRODUCER_EPOCH"))
+                                .first("responses.partitionResponses")
+                                .text("errorCode")
+                                .matches("INVALID_TXN_STATE|TRANSACTION_ABORTABLE|INVALID_PRODUCER_EPOCH")
+                        || it.response().first("responses.partitionResponses").number("logAppendTimeMs") > 0)
                 .map(it -> it.request().first("topicData.partitionData.records"))
                 .anyMatch(it -> it.text("producerId").equals(batch.text("producerId"))
                         && it.number("sequence") < batch.number("sequence"));
@@ -145,7 +149,7 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
     /** Whether a fetch of several partitions, or its session, has a size limit below one batch. */
     boolean competesForOversizedBatch() {
         Stream<Exchange> session = request().number("sessionEpoch") > 0 ? earlier(ApiKeys.FETCH) : Stream.empty();
-        return response().all("responses.partitions").size() > 1
+        return response().all("responses.partitions").size() > (Difference.ABSENT.equals(difference.apache()) ? 0 : 1)
                 && Stream.concat(Stream.of(request()), session.map(Exchange::request))
                         .anyMatch(it -> it.number("maxBytes") <= 1
                                 || it.all("topics.partitions").stream()
@@ -171,12 +175,115 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
                 .anyMatch(it -> it.api() == ApiKeys.SHARE_FETCH);
     }
 
-    /** Whether the last classic generation, which has a leader, never got its assignment. */
+    /** Whether a consumer member joined a classic group that had no assignment for its generation yet. */
     boolean convertedDuringRebalance() {
-        return earlier(ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP)
+        return membershipEvents().matches("(.*J|.*j.*L)[^S]*C.*");
+    }
+
+    /** Whether members left or topics changed since a mixed group was last assigned. */
+    boolean awaitsAssignment() {
+        return membershipEvents().matches(".*C.*[LlT][^JjCH]*");
+    }
+
+    /**
+     * A letter for each successful request. Classic members: J joins a classic group, j a consumer group, S syncs, l leaves.
+     * Consumer members: C joins, H stays, L leaves. T may change topics.
+     */
+    private String membershipEvents() {
+        return history.stream()
                 .filter(Exchange::succeeded)
+                .map(it -> switch (it.api()) {
+                    case JOIN_GROUP -> it.response().text("leader").isEmpty() ? "j" : "J";
+                    case SYNC_GROUP -> "S";
+                    case LEAVE_GROUP -> "l";
+                    case CONSUMER_GROUP_HEARTBEAT ->
+                        List.of("L", "C", "H").get(1 + Long.signum(it.request().number("memberEpoch")));
+                    case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS, METADATA -> "T";
+                    default -> "";
+                })
+                .collect(Collectors.joining());
+    }
+
+    boolean repeatsAcknowledgement() {
+        String offsets = "topics.partitions.acknowledgementBatches.firstOffset";
+        return earlier(ApiKeys.SHARE_ACKNOWLEDGE)
+                .anyMatch(it -> it.succeeded()
+                        && !Collections.disjoint(
+                                it.request().values(offsets), request().values(offsets)));
+    }
+
+    /** Whether a request has named this config. */
+    boolean hasConfig(String name) {
+        return earlier(ApiKeys.CREATE_TOPICS, ApiKeys.ALTER_CONFIGS, ApiKeys.INCREMENTAL_ALTER_CONFIGS)
+                .map(Exchange::request)
+                .anyMatch(it -> it.values("topics.configs.name").contains(name)
+                        || it.values("resources.configs.name").contains(name));
+    }
+
+    boolean followsDeletionOfRecords() {
+        return earlier(ApiKeys.DELETE_RECORDS)
+                .flatMap(it -> it.response().all("topics.partitions").stream())
+                .anyMatch(it -> it.number("lowWatermark") > 0);
+    }
+
+    /** Whether what only Odradek's incremental fetch has is without records and errors. */
+    boolean repeatsOnlyOffsets() {
+        return request().number("sessionEpoch") > 0
+                && difference.odradek() instanceof Struct extra
+                && partitionsOf(extra)
+                        .allMatch(it -> it.succeeded() && it.all("records").isEmpty());
+    }
+
+    private static Stream<Struct> partitionsOf(Struct topicOrPartition) {
+        return topicOrPartition.get("partitions") == null
+                ? Stream.of(topicOrPartition)
+                : topicOrPartition.all("partitions").stream();
+    }
+
+    /** Whether what an incremental fetch lacks has neither records nor an error. */
+    boolean omitsOnlyNewOffsets() {
+        return request().number("sessionEpoch") > 0
+                && difference.apache() instanceof Struct omitted
+                && partitionsOf(omitted)
+                        .allMatch(it -> it.succeeded()
+                                && it.all("records").isEmpty()
+                                && (it.number("lastStableOffset") < it.number("highWatermark")
+                                        || it.number("logStartOffset") > 0));
+    }
+
+    /** The earlier successful heartbeats of a member, the latest first. */
+    private Stream<Exchange> heartbeatsOf(Struct member) {
+        return earlier(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.STREAMS_GROUP_HEARTBEAT)
+                .filter(it -> it.succeeded() && it.request().text("memberId").equals(member.text("memberId")));
+    }
+
+    boolean claimsPreviousMemberEpoch() {
+        return heartbeatsOf(request())
+                .map(it -> it.response().number("memberEpoch"))
+                .distinct()
+                .skip(1)
                 .limit(1)
-                .anyMatch(it -> it.api() == ApiKeys.JOIN_GROUP
-                        && !it.response().text("leader").isEmpty());
+                .anyMatch(epoch -> epoch == request().number("memberEpoch"));
+    }
+
+    boolean rejoinedWithoutRack() {
+        return heartbeatsOf(apache())
+                .map(Exchange::request)
+                .takeWhile(it -> it.get("rackId") == null)
+                .anyMatch(it -> it.number("memberEpoch") == 0);
+    }
+
+    boolean changesTopicsWithinEpoch() {
+        return request().get("subscribedTopicNames") != null
+                && request().number("memberEpoch") == response().number("memberEpoch")
+                && heartbeatsOf(request())
+                        .map(it -> it.request().get("subscribedTopicNames"))
+                        .filter(Objects::nonNull)
+                        .limit(1)
+                        .noneMatch(request().values("subscribedTopicNames")::equals);
+    }
+
+    boolean knowsAbortableError() {
+        return history.getLast().version() >= (history.getLast().api() == ApiKeys.PRODUCE ? 11 : 4);
     }
 }

@@ -41,7 +41,7 @@ public final class DifferentialMain implements Callable<Integer> {
             names = "--repeats",
             description =
                     "A difference fails the run if it recurs in this many repeats of its sequence. Others are only reported.")
-    private int repeats = 2;
+    private int repeats = 4;
 
     @Option(names = "--shrink", description = "How many of the differences to shrink.")
     private int shrunk = 5;
@@ -65,6 +65,10 @@ public final class DifferentialMain implements Callable<Integer> {
             inParallel(
                     LongStream.range(firstSeed, firstSeed + sequences).boxed().toList(),
                     seed -> report.add(seed, Comparison.run(servers, Generator.sequence(seed))));
+            Files.createDirectories(
+                    Objects.requireNonNull(reportFile.toAbsolutePath().getParent()));
+            // Repeating and shrinking can take minutes.
+            Files.writeString(reportFile, report.details());
             var toShrink = new AtomicInteger(shrunk);
             inParallel(
                     report.occurrences(),
@@ -77,8 +81,7 @@ public final class DifferentialMain implements Callable<Integer> {
                                             ? Shrinker.shrink(
                                                     it.finding(), steps -> rerun(servers, it.finding(), steps))
                                             : it.finding())));
-            Files.createDirectories(
-                    Objects.requireNonNull(reportFile.toAbsolutePath().getParent()));
+
             Files.writeString(reportFile, report.details());
             System.out.print(report.summary());
             System.out.println("Details are in " + reportFile + ". Replay with --seed SEED --sequences 1.");

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ final class Normalizer {
             case List<?> list
             when name.equals("responses") ->
                 mergeTopics(list).stream().map(this::normalize).toList();
+            case List<?> list
+            when name.equals("acquiredRecords") ->
+                list.stream().flatMap(range -> offsets((Struct) range)).toList();
             case List<?> list ->
                 list.stream()
                         .filter(it -> !isOfOtherSequence(it))
@@ -85,6 +89,12 @@ final class Normalizer {
                                     .toList()));
         }
         return merged.values();
+    }
+
+    /** Adjacent ranges may be sent apart or as one. */
+    private static Stream<Struct> offsets(Struct range) {
+        return LongStream.rangeClosed(range.number("firstOffset"), range.number("lastOffset"))
+                .mapToObj(offset -> struct("offset", offset, "deliveryCount", range.get("deliveryCount")));
     }
 
     /** Listings also show the sequences that ran earlier or run concurrently. */

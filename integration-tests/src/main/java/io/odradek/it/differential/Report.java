@@ -83,7 +83,7 @@ final class Report {
         String signature = example.finding().signature();
         return "%s %s (%d sequences; seed %d, %d steps)%n"
                 .formatted(
-                        confirmed.containsKey(signature) ? "DIFFERENT" : "transient",
+                        confirmed.containsKey(signature) ? "DIFFERENT" : "unconfirmed",
                         signature,
                         same.size(),
                         example.seed(),

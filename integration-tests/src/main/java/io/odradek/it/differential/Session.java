@@ -105,13 +105,13 @@ final class Session implements AutoCloseable {
         pipeline.clear();
         List<Struct> responses = new ArrayList<>();
         for (int i = 0; i < batch.size(); i++) {
-            boolean pause = batch.get(i).changesMetadata()
-                    && (server.isApache()
-                            || batch.stream()
-                                    .skip(i)
-                                    .anyMatch(
-                                            it -> USE_LOGS.contains(it.request().api())));
-            if (pause || i == batch.size() - 1) {
+            boolean pause = server.isApache()
+                    ? batch.get(i).changesMetadata()
+                    : i + 1 < batch.size()
+                            && USE_LOGS.contains(batch.get(i + 1).request().api())
+                            && batch.subList(0, i + 1).stream().anyMatch(Queued::changesMetadata);
+            // Later requests may overtake a fetch in Odradek.
+            if (pause || i == batch.size() - 1 || batch.get(i).request().api() == ApiKeys.FETCH) {
                 List<Request> requests = batch.subList(responses.size(), i + 1).stream()
                         .map(Queued::request)
                         .toList();

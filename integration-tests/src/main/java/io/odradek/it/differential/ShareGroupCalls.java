@@ -2,6 +2,7 @@ package io.odradek.it.differential;
 
 import static io.odradek.it.differential.Struct.struct;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -162,8 +163,18 @@ final class ShareGroupCalls {
             loaded.add(partition);
             share.epoch++;
             share.partition = partition;
-            share.acquired = response.all("responses.partitions.acquiredRecords");
+            share.acquired = mergeAdjacent(response.all("responses.partitions.acquiredRecords"));
         }
+    }
+
+    private static List<Struct> mergeAdjacent(List<Struct> ranges) {
+        List<Struct> merged = new ArrayList<>();
+        for (Struct range : ranges) {
+            boolean adjacent =
+                    !merged.isEmpty() && merged.getLast().number("lastOffset") + 1 == range.number("firstOffset");
+            merged.add(adjacent ? merged.removeLast().with("lastOffset", range.get("lastOffset")) : range);
+        }
+        return merged;
     }
 
     void acknowledge(Dice dice) {
@@ -207,7 +218,8 @@ final class ShareGroupCalls {
 
     private Struct call(GroupMember member, Request request) {
         Struct response = session.connection(member.clientId).call(request);
-        session.record(request, response);
+        // Gives undelivered records another signature than an omitted empty partition.
+session.record(request, response.with("acquiredAny", !response.all("responses.partitions.acquiredRecords").isEmpty()));
         return response;
     }
 

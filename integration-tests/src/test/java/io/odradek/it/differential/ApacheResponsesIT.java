@@ -217,6 +217,10 @@ final class ApacheResponsesIT {
                 "errorCode",
                 Errors.INVALID_REQUEST);
         expect(call(ApiKeys.STREAMS_GROUP_HEARTBEAT, streamsJoin("a")), "activeTasks.partitions", 0, 1);
+        expect(
+                call(ApiKeys.STREAMS_GROUP_HEARTBEAT, member("a").with("memberEpoch", 2, "rackId", "r")),
+                "memberEpoch",
+                3);
     }
 
     @Test
