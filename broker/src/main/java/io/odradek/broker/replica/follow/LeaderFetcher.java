@@ -262,7 +262,8 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
                                 : partition.partition().acknowledgeable())
                 .lastFetchedEpoch(start ? new LogView(replicaLog).latestEpoch() : -1)
                 .logStartOffset(replicaLog.logStartOffset())
-                .highWatermark(CompactionProgress.toRequest(partition.partition()))
+                .highWatermark(CompactionProgress.toRequest(
+                        replicaLog, partition.partition().isCompacted()))
                 .partitionMaxBytes(start ? credit.bytesMax(partition) : 0)
                 // What counts here is all that it promises: a leader that syncs waits for no disk that nobody flushes.
                 .flushedOffset(shard.durability().counted(replicaLog.logEndOffset(), replicaLog.flushedOffset()))

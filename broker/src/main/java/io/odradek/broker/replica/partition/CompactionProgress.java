@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 
@@ -14,8 +15,8 @@ public final class CompactionProgress {
     private CompactionProgress() {}
 
     /** The value for a follower's {@code HighWatermark}, a tagged field that is omitted for a log that is not compacted. */
-    public static long toRequest(HostedPartition follower) {
-        return follower.compaction().isEnabled() ? follower.log().cleanedTo() : ABSENT;
+    public static long toRequest(PartitionLog log, boolean compacted) {
+        return compacted ? log.cleanedTo() : ABSENT;
     }
 
     /** How far a follower has compacted. */

@@ -160,6 +160,10 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         return compaction;
     }
 
+    public boolean isCompacted() {
+        return compaction.isEnabled();
+    }
+
     public PartitionReplica replica() {
         return replica;
     }
