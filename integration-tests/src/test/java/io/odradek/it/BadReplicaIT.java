@@ -1,6 +1,7 @@
 package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
@@ -90,6 +91,58 @@ final class BadReplicaIT {
         cluster.node(2).start();
         cluster.awaitInSync("pair", 2, SOON);
         assertEquals(2 * RECORDS, count("pair"));
+    }
+
+    @Test
+    void lostMetadataFilesCostNoRecords() throws Exception {
+        create("t", 2, List.of(1, 2, 3));
+
+        leader.kill();
+        Files.delete(data.resolve("meta.properties"));
+        Files.delete(data.resolve("__cluster_metadata-0/00000000000000000001.raftlog"));
+        leader.start();
+        assertNotEquals(0, leader.waitForExit(SOON));
+        write("t");
+        leader.format(cluster.clusterId());
+        leader.start();
+        leader.awaitLog("has lost entries: it ends at entry 0");
+        cluster.awaitInSync("t", 3, SOON);
+        Await.until("node 1 leads again", SOON, () -> cluster.leaders("t").equals(Map.of(0, 1)));
+        assertEquals(2 * RECORDS, count("t"));
+    }
+
+    @Test
+    void twoBlankControllersDoNotReplaceTheMetadataAndTheRecoveryStepsWork() throws Exception {
+        create("t", 2, List.of(1, 2, 3));
+        List<NodeProcess> blank = cluster.nodes().subList(0, 2);
+        cluster.killAll();
+        blank.forEach(BadReplicaIT::deleteMetadataLog);
+        blank.forEach(NodeProcess::start);
+        // The first to exit takes the quorum away from the other.
+        Await.until(
+                "a broker refuses the new quorum",
+                SOON,
+                () -> blank.stream()
+                        .anyMatch(node -> !node.alive() && node.logTail().contains("See 'Blank controllers'")));
+
+        cluster.killAll();
+        blank.forEach(BadReplicaIT::deleteMetadataLog);
+        cluster.node(3).start();
+        cluster.node(2).start();
+        cluster.node(2).awaitLog("It has no vote until a leader has brought it up to date");
+        leader.start();
+        cluster.awaitWhole();
+        cluster.awaitInSync("t", 3, SOON);
+        assertEquals(RECORDS, count("t"));
+    }
+
+    private static void deleteMetadataLog(NodeProcess node) {
+        Command.of(
+                        "rm",
+                        "-r",
+                        node.config().dataDir().resolve("__cluster_metadata-0").toString())
+                .run()
+                .ok();
     }
 
     private void create(String topic, int minIsr, List<Integer> replicas) throws Exception {

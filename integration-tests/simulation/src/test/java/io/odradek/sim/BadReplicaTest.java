@@ -12,12 +12,15 @@ import io.odradek.sim.DamageCase.Target;
 import io.odradek.sim.ScriptedCluster.Shutdown;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.Address;
+import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.Bugs;
 import io.odradek.sim.node.Drives;
 import io.odradek.sim.node.FileHarm;
 import io.odradek.sim.node.SimHost;
+import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.ReplicaReport;
 import io.odradek.wire.control.SessionRequest;
+import io.odradek.wire.control.metadata.MetadataRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -122,6 +125,36 @@ final class BadReplicaTest {
         cluster.verify(AT);
     }
 
+    /** No earlier process had the log, so an empty one has lost nothing. */
+    @Test
+    void aReplicaThatACrashKeptFromBeingCreatedIsNotDamaged() {
+        var cluster = new ScriptedCluster(1, Map.of(), Bugs.NONE);
+        cluster.createTopic("other", 1, 3, Map.of());
+        cluster.run(1_000);
+        new TopicAdmin(cluster.client(), cluster.history).create(AT.topic(), 1, 3, () -> {});
+        cluster.await(
+                "the topic is committed",
+                10_000,
+                () -> LatestMetadata.of(cluster.hosts)
+                        .flatMap(image -> image.topic(AT.topic()))
+                        .isPresent());
+        cluster.shutDown(Shutdown.POWER_CUT);
+        cluster.hosts.forEach(
+                host -> FileHarm.DELETED.apply(host, DamageCase.LOG_DIR.resolve("t-0"), host.disk(), cluster.random));
+        cluster.hosts.forEach(SimHost::start);
+        cluster.awaitInSync();
+        assertEquals(0, cluster.partition(AT).uncleanLeaderEpoch());
+        for (SimHost host : cluster.hosts) {
+            assertEquals(
+                    0,
+                    requireNonNull(host.broker())
+                            .replicas()
+                            .integrityStats()
+                            .detected()
+                            .sum());
+        }
+    }
+
     @Test
     void aFollowerTakesOverFromALeaderThatLacksCommittedRecords() {
         electAnEmptyLeader(CLAIMS_TO_BE_COMPLETE);
@@ -132,6 +165,30 @@ final class BadReplicaTest {
         var silent = inReports(report -> report.setCondition(0).setLeaderLacksCommitted(false));
         var failure = assertThrows(IllegalStateException.class, () -> electAnEmptyLeader(silent));
         assertTrue(String.valueOf(failure.getMessage()).contains("every replica is in sync"), failure::toString);
+    }
+
+    @Test
+    void aFollowerThatTakesEveryElectionForUncleanIsFound() {
+        var truncatesAnything = new Bugs() {
+            @Override
+            public Object told(int host, Object message) {
+                return CLAIMS_TO_BE_COMPLETE.told(host, message);
+            }
+
+            @Override
+            public Object instructed(int host, Object message) {
+                if (!(message instanceof MetadataUpdate update) || !update.hasSnapshot()) {
+                    return message;
+                }
+                MetadataUpdate.Builder changed = update.toBuilder();
+                changed.getSnapshotBuilder().getRecordsBuilderList().stream()
+                        .filter(MetadataRecord.Builder::hasPartition)
+                        .forEach(record -> record.getPartitionBuilder().setUncleanLeaderEpoch(Integer.MAX_VALUE));
+                return changed.build();
+            }
+        };
+        var found = assertThrows(ClusterChecker.Violation.class, () -> electAnEmptyLeader(truncatesAnything));
+        assertEquals("AcknowledgedIsKept", found.property());
     }
 
     private static void electAnEmptyLeader(Bugs bugs) {
