@@ -47,14 +47,14 @@ final class LogTrim {
         if (offset >= end()) {
             return end();
         }
-        if (offset <= parts.segments.baseOffset(0)) {
+        if (offset < parts.segments.baseOffset(0)) {
             truncateFullyAndStartAt(offset);
             return end();
         }
         try {
             begin(offset);
-            deleteSnapshotsAbove(offset, parts.segments.active().baseOffset() >= offset);
-            while (parts.segments.active().baseOffset() >= offset) {
+            deleteSnapshotsAbove(offset, removesLastSegment(offset));
+            while (removesLastSegment(offset)) {
                 removeLastSegment();
             }
             parts.segments.active().truncateTo(offset);
@@ -63,6 +63,11 @@ final class LogTrim {
         } catch (IOException e) {
             throw parts.health.failed(e, "truncate");
         }
+    }
+
+    /** The first segment is emptied instead: replacing it would make the event loop wait for an fsync. */
+    private boolean removesLastSegment(long offset) {
+        return parts.segments.count() > 1 && parts.segments.active().baseOffset() >= offset;
     }
 
     private void begin(long offset) throws IOException {
@@ -100,9 +105,7 @@ final class LogTrim {
             parts.startMarker.clear();
         }
         long base = parts.segments.active().baseOffset();
-        if (SegmentChecksums.read(parts.disk, parts.directory, base).isOutdatedByTruncation()) {
-            SegmentChecksums.rewrite(parts.disk, parts.directory, base);
-        }
+        SegmentChecksums.read(parts.disk, parts.directory, base).truncated();
         parts.offsets.truncatedTo(end);
         parts.segments.truncated();
         parts.cleaned.truncating(end);

@@ -87,6 +87,10 @@ final class SegmentChecksums {
 
     /** Covers the entries that were appended since the last call, durably. */
     void extend() throws IOException {
+        extend(true);
+    }
+
+    private void extend(boolean fsync) throws IOException {
         boolean written = FullDisk.allows(() -> {
             for (int i = 0; i < INDEXES.size(); i++) {
                 Path index = path(INDEXES.get(i));
@@ -98,7 +102,7 @@ final class SegmentChecksums {
             }
             fields[EPOCHS_HASH] = epochsHash();
             fields[FIRST_BATCH_CRC] = firstBatchCrc();
-            write();
+            write(fsync);
         });
         // Retention may have deleted the segment meanwhile.
         if (!written || !disk.exists(path(SegmentFiles.LOG))) {
@@ -106,13 +110,15 @@ final class SegmentChecksums {
         }
     }
 
-    private void write() throws IOException {
+    private void write(boolean fsync) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES);
         bytes.asLongBuffer().put(fields);
         bytes.putLong(OWN_HASH * Long.BYTES, hash(BASIS, bytes.array(), OWN_HASH * Long.BYTES));
         try (DiskFile file = disk.open(path(SegmentFiles.CHECKSUMS), Disk.Mode.CREATE)) {
             file.write(bytes, 0);
-            file.sync();
+            if (fsync) {
+                file.sync();
+            }
         }
     }
 
@@ -156,14 +162,22 @@ final class SegmentChecksums {
         return fields[COMPACTED_BYTES] < 0 || fields[COMPACTED_BYTES] == bytes;
     }
 
-    /** Whether a truncation has removed something that is covered. */
-    boolean isOutdatedByTruncation() throws IOException {
+    /** Runs on the event loop, so it fsyncs only where the old content would report corruption, not just rebuild an index. */
+    void truncated() throws IOException {
+        if (size(path(SegmentFiles.LOG)) == 0) {
+            disk.delete(path(SegmentFiles.CHECKSUMS));
+        } else if (isOutdatedByTruncation()) {
+            new SegmentChecksums(disk, directory, base).extend(fields[COMPACTED_BYTES] >= 0);
+        }
+    }
+
+    private boolean isOutdatedByTruncation() throws IOException {
         for (int i = 0; i < INDEXES.size(); i++) {
             if (fields[2 * i] > 0 && size(path(INDEXES.get(i))) < fields[2 * i]) {
                 return true;
             }
         }
-        return fields[COMPACTED_BYTES] >= 0 || (fields[FIRST_BATCH_CRC] != 0 && size(path(SegmentFiles.LOG)) == 0);
+        return fields[COMPACTED_BYTES] >= 0;
     }
 
     private boolean matches(int i) throws IOException {

@@ -229,6 +229,20 @@ final class SimLogTest extends LogConformance {
         log.close(true);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 4})
+    void aTruncationInTheFirstSegmentFsyncsNothing(long offset) throws IOException {
+        fill(open(), 60, 3).close(true);
+        PartitionLog log = open();
+        assertFalse(log.isReadyToTruncate(offset));
+        flush(log);
+        long fsyncs = disk.operations(SimDisk.Operation.SYNC) + disk.operations(SimDisk.Operation.SYNC_DIRECTORY);
+        assertEquals(offset - offset % 2, log.truncateTo(offset));
+        assertEquals(
+                fsyncs, disk.operations(SimDisk.Operation.SYNC) + disk.operations(SimDisk.Operation.SYNC_DIRECTORY));
+        log.close(true);
+    }
+
     /** As on a new disk, when the leader's log begins later. */
     @Test
     void anEmptyLogStartsElsewhereWithoutWaitingForTheDisk() throws IOException {
