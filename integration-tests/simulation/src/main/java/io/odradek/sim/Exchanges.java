@@ -232,11 +232,24 @@ final class Exchanges {
     /** Whether every partition has a leader, except those of which only the shelf's host is known to have all records. */
     private boolean othersHaveRecovered(Out it) {
         return metadata()
-                .filter(image -> partitions(image)
-                        .filter(p -> p.leader() == PartitionImage.NO_LEADER)
-                        .map(p -> p.eligibleLeaderReplicas().isEmpty() ? p.lastKnownElr() : p.eligibleLeaderReplicas())
-                        .allMatch(holders -> holders.stream().allMatch(id -> id == it.host.id())))
+                .filter(image -> image.topics().values().stream()
+                        .allMatch(topic -> topic.partitions().stream()
+                                .allMatch(p ->
+                                        p.leader() != PartitionImage.NO_LEADER || needsShelf(it, topic.name(), p))))
                 .isPresent();
+    }
+
+    private boolean needsShelf(Out it, String topic, PartitionImage p) {
+        List<Integer> holders = p.eligibleLeaderReplicas().isEmpty() ? p.lastKnownElr() : p.eligibleLeaderReplicas();
+        return brokers.stream()
+                .filter(host -> host != it.host && holders.contains(host.id()))
+                .allMatch(host -> hasQuarantinedTail(host, topic + "-" + p.partition()));
+    }
+
+    /** A power cut left whole batches after a hole. Only another copy can show that this was not corruption. */
+    private static boolean hasQuarantinedTail(SimHost host, String log) {
+        return host.disk().files().stream()
+                .anyMatch(file -> file.toString().matches(".*/\\.quarantine/\\d+/" + log + "/.*"));
     }
 
     private static boolean serves(SimHost host, ClusterImage image) {

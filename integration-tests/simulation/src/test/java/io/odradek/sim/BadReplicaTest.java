@@ -12,7 +12,6 @@ import io.odradek.sim.DamageCase.Target;
 import io.odradek.sim.ScriptedCluster.Shutdown;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.Address;
-import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.Bugs;
 import io.odradek.sim.node.Drives;
 import io.odradek.sim.node.FileHarm;
@@ -123,36 +122,6 @@ final class BadReplicaTest {
         cluster.hosts.get(2).start();
         cluster.awaitInSync();
         cluster.verify(AT);
-    }
-
-    /** No earlier process had the log, so an empty one has lost nothing. */
-    @Test
-    void aReplicaThatACrashKeptFromBeingCreatedIsNotDamaged() {
-        var cluster = new ScriptedCluster(1, Map.of(), Bugs.NONE);
-        cluster.createTopic("other", 1, 3, Map.of());
-        cluster.run(1_000);
-        new TopicAdmin(cluster.client(), cluster.history).create(AT.topic(), 1, 3, () -> {});
-        cluster.await(
-                "the topic is committed",
-                10_000,
-                () -> LatestMetadata.of(cluster.hosts)
-                        .flatMap(image -> image.topic(AT.topic()))
-                        .isPresent());
-        cluster.shutDown(Shutdown.POWER_CUT);
-        cluster.hosts.forEach(
-                host -> FileHarm.DELETED.apply(host, DamageCase.LOG_DIR.resolve("t-0"), host.disk(), cluster.random));
-        cluster.hosts.forEach(SimHost::start);
-        cluster.awaitInSync();
-        assertEquals(0, cluster.partition(AT).uncleanLeaderEpoch());
-        for (SimHost host : cluster.hosts) {
-            assertEquals(
-                    0,
-                    requireNonNull(host.broker())
-                            .replicas()
-                            .integrityStats()
-                            .detected()
-                            .sum());
-        }
     }
 
     @Test

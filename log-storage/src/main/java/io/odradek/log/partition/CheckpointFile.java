@@ -62,6 +62,19 @@ public final class CheckpointFile {
         return offsets;
     }
 
+    /** Whether the file exists and was not written by {@link #writeWithChecksum}. */
+    public boolean lacksChecksum() throws IOException {
+        return WholeFile.read(disk, path, MAX_BYTES)
+                .filter(bytes -> StandardCharsets.UTF_8
+                                .decode(bytes)
+                                .toString()
+                                .lines()
+                                .filter(line -> line.startsWith(CHECKSUM))
+                                .count()
+                        < 2)
+                .isPresent();
+    }
+
     public void write(Map<Partition, Long> offsets) throws IOException {
         replace(offsets.size(), lines(offsets));
     }

@@ -97,6 +97,10 @@ public final class JournalTicket {
         return journal;
     }
 
+    boolean isHeld() {
+        return held.isPresent();
+    }
+
     /** What was appended since the last flush, if the journal would take it. */
     @Nullable
     Piece piece(Segment active) throws IOException {

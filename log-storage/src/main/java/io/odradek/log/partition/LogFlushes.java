@@ -41,7 +41,12 @@ final class LogFlushes {
             completeFlush(task);
         }
         try {
+            boolean hadTicket = parts.ticket.isHeld();
             parts.ticket.giveBack(parts.segments.active());
+            if (hadTicket) {
+                // The journal is deleted next, and a ticket that a power cut brought back would report it as lost.
+                parts.disk.syncDirectory(parts.directory);
+            }
             // A clean shutdown must not vouch for a log that was never confirmed.
             parts.integrity.persistFrom(LogCondition.UNVERIFIED);
         } catch (IOException e) {

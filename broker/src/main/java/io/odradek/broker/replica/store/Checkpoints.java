@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ public final class Checkpoints {
     private final Shard control;
     private final Executor io;
     private final List<Forgetting> forgetting = new ArrayList<>();
+    private final SequencedSet<Runnable> removals = new LinkedHashSet<>();
     private boolean writing;
     private boolean dirty;
     private boolean ended;
@@ -74,10 +77,21 @@ public final class Checkpoints {
         writeSoon(directory);
     }
 
-    /** Likewise, or a new partition of the same name would look lost. */
-    void deleted(LogDirectory directory, Partition at) {
-        directory.forget(at);
-        writeSoon(directory);
+    /**
+     * Runs {@code removal} once the files have forgotten the replica, or cannot be written. A crash in the opposite order would
+     * make a new partition of the same name look lost.
+     */
+    void beforeRemoval(LogDirectory directory, Partition at, Runnable removal) {
+        removals.add(removal);
+        Runnable once = () -> {
+            if (removals.remove(removal)) {
+                removal.run();
+            }
+        };
+        forget(directory, at, once, _ -> once.run());
+        if (ended) {
+            once.run();
+        }
     }
 
     private void writeSoon(LogDirectory directory) {
@@ -186,6 +200,9 @@ public final class Checkpoints {
     public void end(List<LogCheckpoint> checkpoints, long brokerEpoch, Runnable then) {
         take(checkpoints);
         ended = true;
+        while (!removals.isEmpty()) {
+            removals.removeFirst().run();
+        }
         if (writing) {
             last = () -> writeLast(brokerEpoch, then);
         } else {

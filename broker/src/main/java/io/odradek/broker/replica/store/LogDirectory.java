@@ -81,6 +81,7 @@ public final class LogDirectory {
     /** Reads what is there. Blocks; called before anything else uses the directory. */
     static LogDirectory scan(Disk disk, Path path, UUID id) throws IOException {
         FolderScan folders = FolderScan.of(disk, path);
+        StaleChecksums.deleteAfterDowngrade(disk, path, folders.found().values());
         LogDirectory directory = new LogDirectory(disk, path, id, folders.found(), folders.leftovers());
         if (FailedFlushMarker.isIn(disk, path)) {
             directory.heal();

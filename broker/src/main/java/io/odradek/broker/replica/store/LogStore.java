@@ -82,7 +82,7 @@ public final class LogStore {
         this.futures = new FutureLogs(disk, directories, partitions, homes, checkpoints, control);
         this.recovered = new RecoveredLogs(directories, partitions, homes, io);
         this.journals = new Journals(disk, directories, recovered, io);
-        this.strays = new Strays(directories, partitions, homes, recovered, turns, control, io);
+        this.strays = new Strays(directories, partitions, homes, recovered, checkpoints, turns, control, io);
         this.progress = new OpeningProgress(control);
     }
 
@@ -308,20 +308,20 @@ public final class LogStore {
             recovered.close(at);
             @Nullable LogDirectory directory = homes.remove(at);
             reports.forget(key);
-            if (directory != null) {
-                checkpoints.deleted(directory, at);
-            }
+
             if (directory == null || !directory.isOnline()) {
                 turns.finished(at);
                 return;
             }
-            io.execute(() -> {
-                @Nullable Path doomed = partitions.doom(directory, at, key.topicId());
-                control.execute(() -> turns.finished(at));
-                if (doomed != null) {
-                    deletions.execute(() -> partitions.remove(directory, doomed));
-                }
-            });
+            checkpoints.beforeRemoval(directory, at, () -> io.execute(() -> remove(directory, at, key.topicId())));
         });
+    }
+
+    private void remove(LogDirectory directory, Partition at, UUID topicId) {
+        @Nullable Path doomed = partitions.doom(directory, at, topicId);
+        control.execute(() -> turns.finished(at));
+        if (doomed != null) {
+            deletions.execute(() -> partitions.remove(directory, doomed));
+        }
     }
 }

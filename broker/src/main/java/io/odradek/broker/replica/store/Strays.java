@@ -23,6 +23,7 @@ final class Strays {
     private final PartitionDirectories partitions;
     private final Homes homes;
     private final RecoveredLogs recovered;
+    private final Checkpoints checkpoints;
     private final NameTurns turns;
     private final Shard control;
     private final Executor io;
@@ -32,6 +33,7 @@ final class Strays {
             PartitionDirectories partitions,
             Homes homes,
             RecoveredLogs recovered,
+            Checkpoints checkpoints,
             NameTurns turns,
             Shard control,
             Executor io) {
@@ -39,6 +41,7 @@ final class Strays {
         this.partitions = partitions;
         this.homes = homes;
         this.recovered = recovered;
+        this.checkpoints = checkpoints;
         this.turns = turns;
         this.control = control;
         this.io = io;
@@ -83,14 +86,17 @@ final class Strays {
     private void setAside(LogDirectory directory, Partition at, FolderScan.Found found) {
         turns.inOrder(at, () -> {
             boolean chosen = homes.remove(at, directory);
-            directory.forget(at);
             if (chosen) {
                 recovered.close(at);
             }
-            io.execute(() -> {
-                partitions.setAside(directory, found.path(), found.topicId().orElse(Uuids.ZERO));
-                control.execute(() -> turns.finished(at));
-            });
+            checkpoints.beforeRemoval(
+                    directory,
+                    at,
+                    () -> io.execute(() -> {
+                        partitions.setAside(
+                                directory, found.path(), found.topicId().orElse(Uuids.ZERO));
+                        control.execute(() -> turns.finished(at));
+                    }));
         });
     }
 }

@@ -48,6 +48,8 @@ public final class NothingUnboundedGrew implements ClusterChecker {
     /** Looks at a host that has not opened all its replicas see too few. */
     private static final Map<String, ToLongFunction<Census>> HISTORIES = Map.ofEntries(
             Map.entry("GivenAnswers.answers", c -> 2 * c.metadataOffset() + 512),
+            // Kept while a log that may need it cannot be opened: a journal has 64 KiB, an entry at least one batch.
+            Map.entry("Backlog.index", _ -> 1024),
             Map.entry("FetchSessions.byId", _ -> FETCH_SESSIONS),
             Map.entry("HandlerRegistry.all", _ -> ApiKey.values().length),
             Map.entry("ApiVersionsHandler.served", _ -> ApiKey.values().length),
