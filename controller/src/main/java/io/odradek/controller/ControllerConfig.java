@@ -34,7 +34,8 @@ import java.util.TreeMap;
  *     leader.imbalance.per.broker.percentage}, delegation tokens ({@code
  *     delegation.token.secret.key} ...), and the metadata log: {@code metadata.log.segment.bytes},
  *     {@code metadata.log.max.record.bytes.between.snapshots} and {@code
- *     metadata.log.max.snapshot.interval.ms}; other keys are ignored
+ *     metadata.log.max.snapshot.interval.ms}, {@code metadata.max.retention.bytes} and {@code
+ *     controller.quorum.fetch.timeout.ms}; other keys are ignored
  * @param users who may authenticate by SCRAM when the cluster begins
  * @param imported a {@code MetadataBatch} that the cluster begins with; empty unless it was imported
  * @param initialFeatures the feature levels that a new cluster has instead of the defaults
@@ -118,7 +119,10 @@ public record ControllerConfig(
         RaftConfig raft = quorum.dynamic()
                 ? RaftConfig.dynamic(nodeId, quorum.directoryId(), quorum.voters(), metadataDir)
                 : RaftConfig.of(nodeId, quorum.voters(), metadataDir);
-        return raft.withElectionTimeoutMs(electionTimeoutMs)
+        int fetchTimeoutMs = staticConfigs.containsKey(NodeKeys.FETCH_TIMEOUT_MS.name())
+                ? NodeKeys.FETCH_TIMEOUT_MS.in(staticConfigs)
+                : 0;
+        return raft.withElectionTimeoutMs(Math.max(electionTimeoutMs, fetchTimeoutMs))
                 .withLimits(
                         RaftConfig.Limits.DEFAULT.withSegmentBytes(NodeKeys.METADATA_SEGMENT_BYTES.in(staticConfigs)))
                 .withSnapshots(snapshots());
@@ -127,8 +131,13 @@ public record ControllerConfig(
     private RaftConfig.Snapshots snapshots() {
         long bytes = NodeKeys.SNAPSHOT_BYTES.in(staticConfigs);
         long ageMs = NodeKeys.SNAPSHOT_MS.in(staticConfigs);
+        long retained = staticConfigs.containsKey(NodeKeys.METADATA_RETENTION_BYTES.name())
+                ? NodeKeys.METADATA_RETENTION_BYTES.in(staticConfigs)
+                : -1;
         return new RaftConfig.Snapshots(
-                bytes, ageMs == 0 ? RaftConfig.Snapshots.NEVER_MS : ageMs, bytes / RETAINED_PART);
+                bytes,
+                ageMs == 0 ? RaftConfig.Snapshots.NEVER_MS : ageMs,
+                retained < 0 ? bytes / RETAINED_PART : retained);
     }
 
     ControllerSettings settings() {

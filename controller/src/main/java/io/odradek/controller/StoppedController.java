@@ -118,7 +118,7 @@ public final class StoppedController implements OfflineController {
     }
 
     private static Optional<String> ofBroker(ConfigRecord setting) {
-        ConfigKey<?> key = BrokerKeys.all().get(setting.getKey());
+        ConfigKey<?> key = BrokerKeys.find(setting.getKey());
         if (key == null || key.readOnly()) {
             return Optional.of("it is no dynamic setting here; put it into server.properties");
         }

@@ -45,6 +45,23 @@ final class ControllerConfigTest {
     }
 
     @Test
+    void theRetentionOfTheMetadataLogCanBeSet() {
+        assertEquals(
+                777,
+                raft(Map.of("metadata.max.retention.bytes", "777")).snapshots().retainedBytes());
+        assertEquals(
+                RaftConfig.Snapshots.DEFAULT,
+                raft(Map.of("metadata.max.retention.bytes", "-1")).snapshots());
+    }
+
+    @Test
+    void aLongerFetchTimeoutDelaysElections() {
+        assertEquals(
+                raft(Map.of()).withElectionTimeoutMs(8000), raft(Map.of("controller.quorum.fetch.timeout.ms", "8000")));
+        assertEquals(raft(Map.of()), raft(Map.of("controller.quorum.fetch.timeout.ms", "10")));
+    }
+
+    @Test
     void nothingConfiguredMeansTheDefaults() {
         RaftConfig raft = raft(Map.of());
         assertEquals(RaftConfig.Limits.DEFAULT, raft.limits());

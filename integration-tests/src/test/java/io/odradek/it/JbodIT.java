@@ -24,16 +24,19 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.TopicPartitionReplica;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.jspecify.annotations.Nullable;
@@ -218,7 +221,16 @@ final class JbodIT {
                 .map(p -> entry(p, node, to))
                 .collect(Collectors.joining(","));
         Path plan = Files.writeString(files.resolve("plan.json"), "{\"version\":1,\"partitions\":[" + entries + "]}");
-        String begun = reassign("--execute", plan);
+        String begun = tools.command(
+                        "kafka-reassign-partitions.sh",
+                        "--execute",
+                        "--reassignment-json-file",
+                        plan.toString(),
+                        "--replica-alter-log-dirs-throttle",
+                        "50000000")
+                .run()
+                .ok();
+        assertEquals("50000000", moveThrottle(node));
         assertTrue(begun.contains("Successfully started log directory moves for: "), begun);
         Await.until(
                 "the command to say that all are there",
@@ -228,10 +240,25 @@ final class JbodIT {
                                 .filter(l -> l.endsWith(" completed successfully."))
                                 .count()
                         == partitions.size());
+        assertEquals(Long.toString(Long.MAX_VALUE), moveThrottle(node));
         String told = tools.command("kafka-log-dirs.sh", "--describe", "--broker-list", "1")
                 .run()
                 .ok();
         assertTrue(told.contains("\"logDir\":\"" + to + "\""), told);
+    }
+
+    private String moveThrottle(NodeProcess node) {
+        var broker = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(node.id()));
+        try (Admin admin = Admin.create(cluster.client(Map.of()))) {
+            var configs = admin.describeConfigs(List.of(broker))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+            return Objects.requireNonNull(configs.get(broker))
+                    .get("replica.alter.log.dirs.io.max.bytes.per.second")
+                    .value();
+        }
     }
 
     private static String entry(TopicPartitionInfo at, NodeProcess node, Path to) {

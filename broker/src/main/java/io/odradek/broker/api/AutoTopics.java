@@ -28,16 +28,25 @@ public final class AutoTopics {
     private static final short VERSION = 7;
     private static final long TIMEOUT_MS = 5_000;
     private static final int AT_ONCE_MAX = 1_000;
-    private static final int CONTROLLER_DECIDES = -1;
+    public static final int CONTROLLER_DECIDES = -1;
 
     /** Retriable. The topic may exist already, and librdkafka fails the records of a known topic that is denied. */
     private static final ErrorCode NOT_VISIBLE_YET = ErrorCode.LEADER_NOT_AVAILABLE;
 
     private final boolean enabled;
+    private final int partitions;
+    private final short replicas;
     private final Forwarder forwarder;
     private final Map<String, CompletableFuture<ErrorCode>> underWay = new ConcurrentHashMap<>();
 
     public AutoTopics(boolean enabled, Forwarder forwarder) {
+        this(enabled, CONTROLLER_DECIDES, CONTROLLER_DECIDES, forwarder);
+    }
+
+    /** The numbers are those that this broker sets explicitly, which win over the defaults of the controller. */
+    public AutoTopics(boolean enabled, int partitions, int replicas, Forwarder forwarder) {
+        this.partitions = partitions;
+        this.replicas = (short) Math.min(replicas, Short.MAX_VALUE);
         this.enabled = enabled;
         this.forwarder = forwarder;
     }
@@ -80,8 +89,8 @@ public final class AutoTopics {
                 .topics(mine.stream()
                         .map(name -> CreatableTopic.builder()
                                 .name(name)
-                                .numPartitions(CONTROLLER_DECIDES)
-                                .replicationFactor((short) CONTROLLER_DECIDES)
+                                .numPartitions(partitions)
+                                .replicationFactor(replicas)
                                 .build())
                         .toList())
                 .timeoutMs((int) TIMEOUT_MS)

@@ -8,7 +8,6 @@ import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.config.BrokerKeys;
 import io.odradek.controller.image.config.ClientMetricsKeys;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ConfigSource;
@@ -165,7 +164,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     private List<DescribeConfigsResourceResult> broker(
             ClusterImage image, DescribeConfigsResource resource, Wish wish) {
         List<DescribeConfigsResourceResult> rows = new ArrayList<>();
-        for (ConfigKey<?> key : BrokerKeys.all().values()) {
+        Map<String, ConfigKey<?>> keys = configs.brokerKeys(image);
+        for (ConfigKey<?> key : keys.values()) {
             if (wanted(resource, key.name())) {
                 rows.add(ConfigRow.of(
                         key, configs.candidates(image, key), ConfigSource.DYNAMIC_BROKER, key.readOnly(), wish));
@@ -174,25 +174,26 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         addForeign(
                 rows,
                 image.configsOf(ConfigResource.broker(nodeId)).keySet(),
-                BrokerKeys.all().keySet(),
+                keys.keySet(),
                 resource,
                 ConfigSource.DYNAMIC_BROKER);
         return rows;
     }
 
-    private static List<DescribeConfigsResourceResult> clusterDefaults(
+    private List<DescribeConfigsResourceResult> clusterDefaults(
             ClusterImage image, DescribeConfigsResource resource, Wish wish) {
         List<DescribeConfigsResourceResult> rows = new ArrayList<>();
         Map<String, String> set = image.configsOf(ConfigResource.brokerDefault());
         ConfigSource own = ConfigSource.DYNAMIC_DEFAULT_BROKER;
-        for (ConfigKey<?> key : BrokerKeys.all().values()) {
+        Map<String, ConfigKey<?>> keys = configs.brokerKeys(image);
+        for (ConfigKey<?> key : keys.values()) {
             @Nullable String text = set.get(key.name());
             if (text != null && wanted(resource, key.name())) {
                 boolean usable = !key.readOnly() && key.problem(text).isEmpty();
                 rows.add(ConfigRow.of(key, List.of(new Candidate(key.name(), text, own, usable)), own, false, wish));
             }
         }
-        addForeign(rows, set.keySet(), BrokerKeys.all().keySet(), resource, own);
+        addForeign(rows, set.keySet(), keys.keySet(), resource, own);
         return rows;
     }
 

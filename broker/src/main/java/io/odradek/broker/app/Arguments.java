@@ -1,5 +1,6 @@
 package io.odradek.broker.app;
 
+import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.WholeFile;
 import io.odradek.log.text.ConfigProviders;
@@ -55,7 +56,12 @@ record Arguments(Path file, Map<String, String> properties) {
                     .orElseThrow(
                             () -> new StartupException("The configuration file %s does not exist.".formatted(file)));
             read = PropertiesFile.parse(bytes);
+            String providers = read.getProperty(NodeKeys.CONFIG_PROVIDERS.name());
             ConfigProviders.resolve(read);
+            if (providers != null) {
+                // Resolving removes the key, and DescribeConfigs reports it.
+                read.setProperty(NodeKeys.CONFIG_PROVIDERS.name(), providers);
+            }
         } catch (IOException e) {
             throw new StartupException(
                     "The configuration file %s cannot be read: %s.".formatted(file, e.getMessage()), e);

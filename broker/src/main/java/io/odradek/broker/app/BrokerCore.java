@@ -217,7 +217,7 @@ public final class BrokerCore {
     }
 
     private HostedCoordinators<GroupCoordinator> openGroups(CoordinatorBudgets budgets) {
-        GroupSettings settings = GroupConfig.settings(config);
+        GroupSettings settings = GroupConfig.settings(config, configs);
         return new HostedCoordinators<>(
                 new CoordinatorKind<>(
                         GroupConfig.TOPIC,
@@ -257,7 +257,7 @@ public final class BrokerCore {
         var own = new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), ground.control());
         var topics = new TopicsOfQueues(
                 own, view, controllers.internalTopics(), Handlers.shares(config), controllers.wantedTopics());
-        return new Queues(replicas, view, ShareConfig.queues(config), topics, ground.io());
+        return new Queues(replicas, view, ShareConfig.queues(config, configs), topics, ground.io());
     }
 
     private HandlerRegistry handlers(Handlers.Controllers controllers) {

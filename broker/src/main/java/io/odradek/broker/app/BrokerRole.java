@@ -30,6 +30,7 @@ import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.QuotaKeys;
+import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.SecurityKeys;
 import io.odradek.controller.image.quota.Accounts;
 import io.odradek.log.io.Disk;
@@ -132,7 +133,10 @@ final class BrokerRole implements AutoCloseable {
                                     shards,
                                     "broker-%d-fetcher".formatted(plan.nodeId()),
                                     login,
-                                    encryption.of(plan.interBrokerListener())),
+                                    encryption.of(plan.interBrokerListener()),
+                                    new PeerClient.SocketOptions(
+                                            config.get(NetKeys.CONNECT_TIMEOUT_MS),
+                                            config.get(ReplicationKeys.RECEIVE_BUFFER))),
                             random,
                             limits(),
                             fatal));
@@ -227,6 +231,13 @@ final class BrokerRole implements AutoCloseable {
                     plan.protocols().getOrDefault(listener.name(), "PLAINTEXT")));
         }
         return endpoints;
+    }
+
+    /** Completes when the broker is unfenced; fails with a timeout after {@code server.max.startup.time.ms}. */
+    CompletableFuture<Void> ready() {
+        return config.isSet(NodeKeys.STARTUP_MS)
+                ? core.unfenced().copy().orTimeout(config.get(NodeKeys.STARTUP_MS), TimeUnit.MILLISECONDS)
+                : core.unfenced();
     }
 
     BrokerCore core() {

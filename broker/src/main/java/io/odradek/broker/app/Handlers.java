@@ -138,7 +138,13 @@ final class Handlers {
         handlers.add(new FindCoordinatorHandler(view, topics, offsets(config), transactions(config), shares(config)));
         handlers.addAll(TransactionApis.handlers(coordination.transactions(), ids, view, topics, offsets(config)));
         handlers.add(new MetadataHandler(
-                view, new AutoTopics(config.get(ReplicationKeys.AUTO_CREATE_TOPICS), forwarder), nodeId));
+                view,
+                new AutoTopics(
+                        config.get(ReplicationKeys.AUTO_CREATE_TOPICS),
+                        ifSet(config, ReplicationKeys.NUM_PARTITIONS),
+                        ifSet(config, ReplicationKeys.REPLICATION_FACTOR),
+                        forwarder),
+                nodeId));
         handlers.add(new DescribeClusterHandler(view, nodeId));
         handlers.add(new DescribeTopicPartitionsHandler(view, config.get(ReplicationKeys.DESCRIBED_PARTITIONS)));
         handlers.add(new DescribeConfigsHandler(view, topicConfigs, levels, nodeId));
@@ -150,7 +156,11 @@ final class Handlers {
                 view,
                 TokenSecret.of(config.get(SecurityKeys.TOKEN_SECRET)).orElse(null)));
         handlers.add(new ApiVersionsHandler(view, controllers.clusterId(), nodeId, List.copyOf(handlers)));
-        return new HandlerRegistry(handlers);
+        return DisabledProtocolHandler.around(new HandlerRegistry(handlers), config.get(GroupKeys.PROTOCOLS));
+    }
+
+    private static int ifSet(BrokerConfig config, ConfigKey<Integer> key) {
+        return config.isSet(key) ? config.get(key) : AutoTopics.CONTROLLER_DECIDES;
     }
 
     private static InternalTopics.Plan offsets(BrokerConfig config) {

@@ -5,6 +5,8 @@ import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.net.KafkaPort;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.config.BrokerKeys;
+import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -16,14 +18,14 @@ final class LiveSettings implements MetadataListener {
     private final TopicConfigs configs;
     private final ThreadPoolExecutor io;
     private final KafkaPort port;
-    private final String interBrokerListener;
+    private final NodePlan plan;
     private final AddressLimits addresses;
 
     LiveSettings(TopicConfigs configs, NodePlan plan, ThreadPoolExecutor io, KafkaPort port) {
         this.configs = configs;
         this.io = io;
         this.port = port;
-        this.interBrokerListener = plan.interBrokerListener();
+        this.plan = plan;
         this.addresses = new AddressLimits(port::limitAddresses);
         follow(ClusterImage.EMPTY);
     }
@@ -40,7 +42,15 @@ final class LiveSettings implements MetadataListener {
                 configs.ofThisBroker(image, NetKeys.CONNECTIONS),
                 configs.ofThisBroker(image, NetKeys.CONNECTIONS_PER_IP));
         addresses.follow(configs.ofThisBroker(image, NetKeys.CONNECTIONS_OF_ADDRESSES));
-        port.limitRate(configs.ofThisBroker(image, NetKeys.CONNECTION_RATE), interBrokerListener);
+        port.limitRate(
+                configs.ofThisBroker(image, NetKeys.CONNECTION_RATE),
+                plan.listeners().size() > 1 ? plan.interBrokerListener() : "");
+        for (Listener listener : plan.listeners()) {
+            port.limitListener(
+                    listener.name(),
+                    configs.ofThisBroker(image, BrokerKeys.ofListener(listener.name(), NetKeys.CONNECTIONS)),
+                    configs.ofThisBroker(image, BrokerKeys.ofListener(listener.name(), NetKeys.CONNECTION_RATE)));
+        }
         IoPool.resize(io, configs.ofThisBroker(image, NetKeys.IO_THREADS));
     }
 }

@@ -9,6 +9,7 @@ import java.security.Security;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
 import org.apache.logging.log4j.LogManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +71,10 @@ public final class Main {
         } catch (CompletionException e) {
             if (e.getCause() instanceof RegistrationRefusedException refused) {
                 fail(String.valueOf(refused.getMessage()));
+            }
+            if (e.getCause() instanceof TimeoutException) {
+                fail(
+                        "The broker was not unfenced within server.max.startup.time.ms. Check that a majority of the controllers is reachable.");
             }
             throw e;
         }

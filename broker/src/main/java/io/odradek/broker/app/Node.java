@@ -116,9 +116,7 @@ public final class Node implements AutoCloseable {
 
     /** Completes when this node does its work; fails when the cluster will not have it. */
     public CompletableFuture<Void> ready() {
-        return broker == null
-                ? CompletableFuture.completedFuture(null)
-                : broker.core().unfenced();
+        return broker == null ? CompletableFuture.completedFuture(null) : broker.ready();
     }
 
     public int nodeId() {

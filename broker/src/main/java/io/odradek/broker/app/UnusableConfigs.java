@@ -41,7 +41,7 @@ final class UnusableConfigs implements MetadataListener {
             case GROUP -> GroupOwnKeys.all().get(name);
             case CLIENT_METRICS -> ClientMetricsKeys.all().get(name);
         };
-        return key == null ? BrokerKeys.all().get(name) : key.key();
+        return key == null ? BrokerKeys.find(name) : key.key();
     }
 
     private static void tell(ConfigResource resource, String flaw) {

@@ -56,7 +56,7 @@ public final class BrokerConfig {
         Map<String, String> given = new TreeMap<>();
         for (Map.Entry<String, String> entry : new TreeMap<>(properties).entrySet()) {
             String name = entry.getKey();
-            @Nullable ConfigKey<?> key = BrokerKeys.all().get(name);
+            @Nullable ConfigKey<?> key = BrokerKeys.find(name);
             if (key == null) {
                 if (!ListenerKeys.isOne(name)) {
                     foreign.add(name);

@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
 import io.odradek.broker.coordinator.group.shared.GroupNumber;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.runtime.RuntimeSettings;
@@ -8,6 +9,7 @@ import io.odradek.controller.image.config.ConfigException;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.GroupKeys;
 import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.Compression;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +24,7 @@ public final class GroupConfig {
     /**
      * @throws ConfigException when keys contradict each other
      */
-    public static GroupSettings settings(BrokerConfig config) {
+    public static GroupSettings settings(BrokerConfig config, TopicConfigs dynamic) {
         atMost(config, GroupKeys.MIN_SESSION_MS, GroupKeys.MAX_SESSION_MS);
         return new GroupSettings(
                 new GroupSettings.Classic(
@@ -37,13 +39,14 @@ public final class GroupConfig {
                         config.get(GroupKeys.CONSUMER_ASSIGNORS),
                         GroupSettings.Migration.valueOf(
                                 config.get(GroupKeys.CONSUMER_MIGRATION).toUpperCase(Locale.ROOT)),
-                        config.get(GroupKeys.CONSUMER_REGEX_REFRESH_MS)),
+                        config.get(GroupKeys.CONSUMER_REGEX_REFRESH_MS),
+                        new AssignmentInterval(GroupOwnKeys.ASSIGNMENT_MS, dynamic)),
                 new GroupSettings.Offsets(
                         config.get(GroupKeys.RETENTION_MINUTES) * 60_000L,
                         config.get(GroupKeys.RETENTION_CHECK_MS),
                         config.get(GroupKeys.METADATA_BYTES)),
-                ShareConfig.members(config),
-                StreamsConfig.settings(config));
+                ShareConfig.members(config, dynamic),
+                StreamsConfig.settings(config, dynamic));
     }
 
     private static GroupNumber time(BrokerConfig config, GroupOwnKeys.Bounded ofGroup, ConfigKey<Integer> usual) {

@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
 import io.odradek.broker.coordinator.group.shared.GroupNumber;
 import io.odradek.broker.coordinator.group.shared.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.RuntimeSettings;
@@ -8,6 +9,7 @@ import io.odradek.broker.queue.rules.ShareSettings;
 import io.odradek.controller.image.config.GroupOwnKeys;
 import io.odradek.controller.image.config.KeyWithBounds;
 import io.odradek.controller.image.config.ShareKeys;
+import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.Compression;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,14 +18,15 @@ import java.util.TreeMap;
 public final class ShareConfig {
     private ShareConfig() {}
 
-    static ShareGroupSettings members(BrokerConfig config) {
+    static ShareGroupSettings members(BrokerConfig config, TopicConfigs dynamic) {
         return new ShareGroupSettings(
                 number(config, GroupOwnKeys.SHARE_SESSION_MS, ShareKeys.SESSION_MS),
                 number(config, GroupOwnKeys.SHARE_HEARTBEAT_MS, ShareKeys.HEARTBEAT_MS),
-                config.get(ShareKeys.MAX_SIZE));
+                config.get(ShareKeys.MAX_SIZE),
+                new AssignmentInterval(GroupOwnKeys.SHARE_ASSIGNMENT_MS, dynamic));
     }
 
-    public static ShareSettings queues(BrokerConfig config) {
+    public static ShareSettings queues(BrokerConfig config, TopicConfigs dynamic) {
         return new ShareSettings(
                 number(config, GroupOwnKeys.SHARE_LOCK_MS, ShareKeys.LOCK_MS),
                 number(config, GroupOwnKeys.SHARE_LOCKS, ShareKeys.LOCKS),
@@ -32,8 +35,7 @@ public final class ShareConfig {
                 config.get(ShareKeys.DELAYED_MAX),
                 config.get(ShareKeys.STANDBY_MIN),
                 config.get(ShareKeys.WRITE_TIMEOUT_MS),
-                config.get(ShareKeys.DEAD_LETTER_PREFIX),
-                config.get(ShareKeys.DEAD_LETTER_CREATION));
+                dynamic);
     }
 
     /** Bounds that leave the broker's own value out are widened: a file that started a node before still does. */
@@ -45,7 +47,9 @@ public final class ShareConfig {
 
     public static RuntimeSettings runtime(BrokerConfig config) {
         return new RuntimeSettings(
-                config.get(ShareKeys.LOAD_BYTES), config.get(ShareKeys.WRITE_TIMEOUT_MS), Compression.NONE);
+                config.get(ShareKeys.LOAD_BYTES),
+                config.get(ShareKeys.WRITE_TIMEOUT_MS),
+                Compression.byId(config.get(ShareKeys.TOPIC_CODEC)).orElseThrow());
     }
 
     /** The configs with which the topic is created. It is not compacted: its coordinators say where it starts. */

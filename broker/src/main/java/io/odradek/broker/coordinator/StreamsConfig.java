@@ -1,17 +1,19 @@
 package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
 import io.odradek.broker.coordinator.group.shared.GroupNumber;
 import io.odradek.broker.coordinator.group.shared.StreamsSettings;
 import io.odradek.controller.image.config.GroupOwnKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.StreamsKeys;
+import io.odradek.controller.image.config.TopicConfigs;
 
 /** What {@code server.properties} says about streams groups. */
 final class StreamsConfig {
     private StreamsConfig() {}
 
-    static StreamsSettings settings(BrokerConfig config) {
+    static StreamsSettings settings(BrokerConfig config, TopicConfigs dynamic) {
         return new StreamsSettings(
                 ShareConfig.number(config, GroupOwnKeys.STREAMS_SESSION_MS, StreamsKeys.SESSION_MS),
                 ShareConfig.number(config, GroupOwnKeys.STREAMS_HEARTBEAT_MS, StreamsKeys.HEARTBEAT_MS),
@@ -19,7 +21,11 @@ final class StreamsConfig {
                         Integer.MAX_VALUE,
                         GroupOwnKeys.STREAMS_INITIAL_DELAY_MS,
                         config.get(StreamsKeys.INITIAL_DELAY_MS)),
-                new GroupNumber(GroupOwnKeys.STREAMS_OFFSET_INTERVAL_MS, config.get(StreamsKeys.OFFSET_INTERVAL_MS)),
+                new GroupNumber(
+                        GroupOwnKeys.STREAMS_OFFSET_INTERVAL_MS,
+                        config.get(StreamsKeys.OFFSET_INTERVAL_MIN_MS),
+                        config.get(StreamsKeys.OFFSET_INTERVAL_MS),
+                        Integer.MAX_VALUE),
                 upTo(
                         config.get(StreamsKeys.STANDBYS_MAX),
                         GroupOwnKeys.STREAMS_STANDBYS,
@@ -30,7 +36,8 @@ final class StreamsConfig {
                         config.get(StreamsKeys.WARMUPS)),
                 config.get(StreamsKeys.RECOVERY_LAG),
                 config.get(StreamsKeys.TAGS),
-                config.get(StreamsKeys.MAX_SIZE));
+                config.get(StreamsKeys.MAX_SIZE),
+                new AssignmentInterval(GroupOwnKeys.STREAMS_ASSIGNMENT_MS, dynamic));
     }
 
     private static GroupNumber upTo(int most, ResourceKey<Integer> key, int usual) {

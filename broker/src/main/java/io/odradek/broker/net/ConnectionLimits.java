@@ -1,6 +1,7 @@
 package io.odradek.broker.net;
 
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionLimits {
     private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
     private Map<InetAddress, Integer> exceptions = Map.of();
+    private final Map<String, Integer> perListener = new HashMap<>();
+    private final Map<String, Integer> listenerLimits = new HashMap<>();
     private int most;
     private int mostPerAddress;
     private int total;
@@ -32,11 +35,19 @@ final class ConnectionLimits {
         exceptions = Map.copyOf(limits);
     }
 
+    synchronized void limitListener(String listener, int limit) {
+        listenerLimits.put(listener, limit);
+    }
+
     /** Which limit one more connection from {@code address} would break; empty: it is counted. */
-    synchronized String tryOpen(InetAddress address) {
+    synchronized String tryOpen(InetAddress address, String listener) {
         int same = perAddress.getOrDefault(address, 0);
         if (total >= most) {
             return "max.connections=" + most + " are open already";
+        }
+        int ofListener = listenerLimits.getOrDefault(listener, Integer.MAX_VALUE);
+        if (perListener.getOrDefault(listener, 0) >= ofListener) {
+            return "max.connections=" + ofListener + " of its listener are open already";
         }
         @Nullable Integer own = exceptions.get(address);
         if (same >= (own == null ? mostPerAddress : own)) {
@@ -46,12 +57,14 @@ final class ConnectionLimits {
                     + " are open from its address already";
         }
         total++;
+        perListener.merge(listener, 1, Integer::sum);
         perAddress.put(address, same + 1);
         return "";
     }
 
-    synchronized void closed(InetAddress address) {
+    synchronized void closed(InetAddress address, String listener) {
         total--;
+        perListener.merge(listener, -1, Integer::sum);
         perAddress.computeIfPresent(address, (_, n) -> n == 1 ? null : n - 1);
     }
 

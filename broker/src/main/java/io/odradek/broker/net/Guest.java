@@ -66,6 +66,7 @@ final class Guest {
     private final Reserve reserve;
     private final SocketChannel channel;
     private final InetSocketAddress remote;
+    private final String listener;
     private final String limit;
     private Rank rank = Rank.STRANGER;
     private @Nullable Future<?> patience;
@@ -82,7 +83,9 @@ final class Guest {
             Reserve reserve,
             SocketChannel channel,
             InetSocketAddress remote,
+            String listener,
             String limit) {
+        this.listener = listener;
         this.port = port;
         this.limits = limits;
         this.reserve = reserve;
@@ -109,7 +112,7 @@ final class Guest {
         if (request instanceof FetchRequest fetch && isOfBroker(fetch)) {
             return rank == Rank.BROKER || isNow(Rank.BROKER);
         }
-        if (!limits.tryOpen(remote.getAddress()).isEmpty()) {
+        if (!limits.tryOpen(remote.getAddress(), listener).isEmpty()) {
             return false;
         }
         ordinary = true;
@@ -153,7 +156,7 @@ final class Guest {
     private void left() {
         shown();
         if (ordinary) {
-            limits.closed(remote.getAddress());
+            limits.closed(remote.getAddress(), listener);
         } else {
             var _ = reserve.leave(this, rank);
         }

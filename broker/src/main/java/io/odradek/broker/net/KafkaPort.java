@@ -90,6 +90,12 @@ public final class KafkaPort implements AutoCloseable {
         limits.change(most, mostPerAddress);
     }
 
+    /** Limits of one listener, which apply in addition to those of the broker. */
+    public void limitListener(String listener, int connections, int perSecond) {
+        limits.limitListener(listener, connections);
+        pace.limitListener(listener, perSecond);
+    }
+
     /** Addresses with another limit than the rest. */
     public void limitAddresses(Map<InetAddress, Integer> most) {
         limits.except(most);
@@ -271,11 +277,11 @@ public final class KafkaPort implements AutoCloseable {
                 return;
             }
             RequestDispatcher dispatcher = usual;
-            String limit = limits.tryOpen(remote.getAddress());
+            String limit = limits.tryOpen(remote.getAddress(), listener);
             if (limit.isEmpty()) {
-                var _ = channel.closeFuture().addListener(_ -> limits.closed(remote.getAddress()));
+                var _ = channel.closeFuture().addListener(_ -> limits.closed(remote.getAddress(), listener));
             } else {
-                Guest guest = new Guest(context, limits, reserve, channel, remote, limit);
+                Guest guest = new Guest(context, limits, reserve, channel, remote, listener, limit);
                 guest.enter();
                 dispatcher = new RequestDispatcher(handlers, guest);
             }

@@ -12,7 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects to other brokers, each link on the event loop of the shard that asked. Thread-safe. */
 public final class PeerClient implements PeerTransport {
-    private static final int CONNECT_TIMEOUT_MS = 2000;
+    /** Options of each connection; a receive buffer of -1 leaves its size to the system. */
+    public record SocketOptions(long connectTimeoutMs, int receiveBufferBytes) {
+        static final SocketOptions DEFAULT = new SocketOptions(2000, -1);
+
+        Bootstrap applyTo(Bootstrap bootstrap) {
+            if (receiveBufferBytes > 0) {
+                bootstrap.option(ChannelOption.SO_RCVBUF, receiveBufferBytes);
+            }
+            return bootstrap.option(
+                    ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.clamp(connectTimeoutMs, 1, Integer.MAX_VALUE));
+        }
+    }
 
     private final Names names;
     private final Shards shards;
@@ -20,18 +31,20 @@ public final class PeerClient implements PeerTransport {
     private final PeerMemory memory;
     private final @Nullable SaslLogin login;
     private final @Nullable Tls tls;
+    private final SocketOptions options;
 
     /** To brokers that ask nobody who he is. */
     public PeerClient(Shards shards, String clientId) {
-        this(shards, clientId, null, null);
+        this(shards, clientId, null, null, SocketOptions.DEFAULT);
     }
 
     /**
      * @param login how it authenticates, where it has to
      * @param tls how it encrypts, where the others do
      */
-    public PeerClient(Shards shards, String clientId, @Nullable SaslLogin login, @Nullable Tls tls) {
-        this(Names.SHARED, shards, clientId, PeerMemory.of(RequestMemory.directBytes()), login, tls);
+    public PeerClient(
+            Shards shards, String clientId, @Nullable SaslLogin login, @Nullable Tls tls, SocketOptions options) {
+        this(Names.SHARED, shards, clientId, PeerMemory.of(RequestMemory.directBytes()), login, tls, options);
     }
 
     PeerClient(
@@ -40,7 +53,9 @@ public final class PeerClient implements PeerTransport {
             String clientId,
             PeerMemory memory,
             @Nullable SaslLogin login,
-            @Nullable Tls tls) {
+            @Nullable Tls tls,
+            SocketOptions options) {
+        this.options = options;
         this.tls = tls;
         this.login = login;
         this.names = names;
@@ -57,12 +72,11 @@ public final class PeerClient implements PeerTransport {
         PeerConnection connection = new PeerConnection(clientId, memory, events, login);
         // The control loop always runs on NIO.
         boolean epoll = shards.epoll() && !shard.equals(shards.control());
-        Bootstrap bootstrap = new Bootstrap()
+        Bootstrap bootstrap = options.applyTo(new Bootstrap())
                 .group(loop.loop())
                 .channel(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.reads())
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS);
+                .option(ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.reads());
         new PeerDial(names, bootstrap, loop, host, port, connection, tls).begin();
         return connection;
     }

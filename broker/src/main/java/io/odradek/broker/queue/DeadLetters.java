@@ -110,14 +110,14 @@ final class DeadLetters {
 
     private Optional<String> obstacle(String target) {
         ClusterImage image = tools.metadata().current();
-        String prefix = tools.settings().deadLetterPrefix();
+        String prefix = tools.settings().dynamic().ofThisBroker(image, ShareKeys.DEAD_LETTER_PREFIX);
         if (!target.startsWith(prefix)) {
             return Optional.of(
                     "its name does not begin with '%s' (%s)".formatted(prefix, ShareKeys.DEAD_LETTER_PREFIX.name()));
         }
         String setting = TopicKeys.TAKES_DEAD_LETTERS.name() + "=true";
         if (image.topic(target).isEmpty()) {
-            if (tools.settings().createsDeadLetterTopics()) {
+            if (tools.settings().dynamic().ofThisBroker(image, ShareKeys.DEAD_LETTER_CREATION)) {
                 tools.topics().createDeadLetterTopic(target);
             }
             return Optional.of("it does not exist; create it with --config " + setting);

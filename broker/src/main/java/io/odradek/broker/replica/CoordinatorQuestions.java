@@ -7,6 +7,8 @@ import io.odradek.broker.replica.partition.TransactionalClient;
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.controller.image.config.TransactionKeys;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.AddPartitionsToTxnRequest;
@@ -24,8 +26,10 @@ final class CoordinatorQuestions implements TransactionCheck {
 
     private final KnownBrokers brokers;
     private final PeerCalls calls;
+    private final TopicConfigs configs;
 
-    CoordinatorQuestions(KnownBrokers brokers, PeerCalls calls) {
+    CoordinatorQuestions(KnownBrokers brokers, PeerCalls calls, TopicConfigs configs) {
+        this.configs = configs;
         this.brokers = brokers;
         this.calls = calls;
     }
@@ -37,6 +41,10 @@ final class CoordinatorQuestions implements TransactionCheck {
             String topic,
             int partition,
             Consumer<Verdict> then) {
+        if (!client.joins() && !configs.ofThisBroker(brokers.image(), TransactionKeys.VERIFICATION)) {
+            then.accept(new Verdict(ErrorCode.NONE, -1));
+            return;
+        }
         int coordinator = CoordinatorTopics.home(
                         brokers.image(), CoordinatorTopics.TRANSACTIONS, client.transactionalId())
                 .map(PartitionImage::leader)

@@ -5,6 +5,7 @@ import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.store.FutureLog;
 import io.odradek.broker.replica.store.FutureLogs;
 import io.odradek.broker.replica.store.LogDirectory;
+import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.log.io.ColdRead;
 import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.LogException;
@@ -32,6 +33,7 @@ final class DirectoryMove {
     private final ShardTools shard;
     private final Owner owner;
     private final FutureLogs futures;
+    private final ShardThrottle throttle;
     private final HostedPartition partition;
     private final LogDirectory to;
     private @Nullable FutureLog future;
@@ -60,10 +62,17 @@ final class DirectoryMove {
             long bytes,
             @Nullable Exception failure) {}
 
-    DirectoryMove(ShardTools shard, Owner owner, FutureLogs futures, HostedPartition partition, LogDirectory to) {
+    DirectoryMove(
+            ShardTools shard,
+            Owner owner,
+            FutureLogs futures,
+            ShardThrottle throttle,
+            HostedPartition partition,
+            LogDirectory to) {
         this.shard = shard;
         this.owner = owner;
         this.futures = futures;
+        this.throttle = throttle;
         this.partition = partition;
         this.to = to;
     }
@@ -170,6 +179,8 @@ final class DirectoryMove {
             });
         } else if (end >= committed) {
             change();
+        } else if (throttle.room() <= 0) {
+            throttle.hold(this, this::step);
         } else {
             copy(source, copy, committed);
         }
@@ -177,8 +188,10 @@ final class DirectoryMove {
 
     private void copy(PartitionLog source, FutureLog copy, long committed) {
         try {
-            ReadOutcome read = reader.look(() -> source.read(end, PIECE_BYTES, committed, true));
+            ReadOutcome read =
+                    reader.look(() -> source.read(end, (int) Math.min(PIECE_BYTES, throttle.room()), committed, true));
             if (read instanceof LogSlice slice) {
+                throttle.passed(slice.sizeInBytes());
                 long now = shard.wallClockMs();
                 disk(() -> {
                     futures.append(copy, slice, now);

@@ -6,6 +6,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.FutureLogs;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirectory;
+import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,11 +20,13 @@ final class DirectoryMoves implements DirectoryMove.Owner {
     private final ShardTools shard;
     private final AssignedPartitions partitions;
     private final FutureLogs futures;
+    private final ShardThrottle throttle;
     private final Map<PartitionKey, DirectoryMove> moves = new HashMap<>();
     private final ArrayDeque<DirectoryMove> waiting = new ArrayDeque<>();
     private boolean busy;
 
-    DirectoryMoves(ShardTools shard, AssignedPartitions partitions, FutureLogs futures) {
+    DirectoryMoves(ShardTools shard, AssignedPartitions partitions, FutureLogs futures, ShardThrottle throttle) {
+        this.throttle = throttle;
         this.shard = shard;
         this.partitions = partitions;
         this.futures = futures;
@@ -52,7 +55,7 @@ final class DirectoryMoves implements DirectoryMove.Owner {
             return;
         }
         cancel(partition.key());
-        DirectoryMove move = new DirectoryMove(shard, this, futures, partition, to);
+        DirectoryMove move = new DirectoryMove(shard, this, futures, throttle, partition, to);
         moves.put(partition.key(), move);
         waiting.add(move);
         next();

@@ -27,6 +27,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.config.LogKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -64,7 +65,6 @@ public final class ReplicaService implements MetadataListener {
     /** The part of the heap that converted records waiting for sockets may take. */
     private static final int CONVERTED_MEMORY_PART = 8;
 
-    private static final long RECOVERY_CHECKPOINT_NANOS = 60_000_000_000L;
     private static final long QUARANTINE_CHECK_NANOS = 30_000_000_000L;
 
     private final ReplicaSettings settings;
@@ -116,11 +116,20 @@ public final class ReplicaService implements MetadataListener {
         this.store = new LogStore(disk, usable, new Homes(found, directories.beganWithoutSome()), reports, control, io);
         this.isr = new IsrRequests(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
         this.conversions = new Conversions(io, Runtime.getRuntime().maxMemory() / CONVERTED_MEMORY_PART);
-        this.throttles = new Throttles(control, settings.quotaWindows(), settings.quotaWindowNanos());
+        this.throttles = new Throttles(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
         ReplicaSettings each = settings.sharedBy(shards.count());
         for (Shard shard : shards.shards()) {
             replicas.add(new ShardReplicas(
-                    shard, ground, each, store, isr, conversions, throttles, replicaReports, integrityStats));
+                    shard,
+                    ground,
+                    each,
+                    topics.configs(),
+                    store,
+                    isr,
+                    conversions,
+                    throttles,
+                    replicaReports,
+                    integrityStats));
         }
         this.cleaner = new LogCleaner(
                 CleanerSettings.of(topics.configs(), ClusterImage.EMPTY).fit(settings.heapBytes()),
@@ -147,7 +156,9 @@ public final class ReplicaService implements MetadataListener {
         service.store.recovered().recoverAll();
         service.store.journals().begin(settings.journal());
         service.every(settings.watermarkNanos(), () -> service.checkpoint(false));
-        service.every(RECOVERY_CHECKPOINT_NANOS, () -> service.checkpoint(true));
+        service.every(
+                TimeUnit.MILLISECONDS.toNanos(configs.ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_CHECKPOINT_MS)),
+                () -> service.checkpoint(true));
         service.every(
                 settings.firstRetentionNanos(),
                 settings.retentionNanos(),

@@ -39,6 +39,7 @@ import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.Throttles;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.Repacking;
 import io.odradek.log.io.ColdRead;
@@ -83,6 +84,7 @@ public final class ShardReplicas {
             Shard loop,
             ReplicaGround ground,
             ReplicaSettings settings,
+            TopicConfigs configs,
             LogStore store,
             IsrRequests isr,
             Conversions conversions,
@@ -116,14 +118,15 @@ public final class ShardReplicas {
                 traffic,
                 leaderships,
                 isr,
-                new CoordinatorQuestions(shard.brokers(), questions),
+                new CoordinatorQuestions(shard.brokers(), questions, configs),
                 fetchers::progress,
                 new TruncationGuard(shard, ground.disk(), stats),
                 integrity,
                 repairs::damaged);
         this.partitions =
                 new AssignedPartitions(shard, upkeep, shared, store, ground.control(), fetchers, repairs, integrity);
-        this.moves = new DirectoryMoves(shard, partitions, store.futures());
+        this.moves = new DirectoryMoves(
+                shard, partitions, store.futures(), throttles.moving().part(loop));
         this.scrubber = new Scrubber(shard, settings.scrubbing(), partitions::keys, partitions::access, repairs);
         loop.execute(scrubber::start);
     }

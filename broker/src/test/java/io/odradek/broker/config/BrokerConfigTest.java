@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.config.BrokerKeys;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.LogKeys;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
+import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.controller.image.config.TopicKeys;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,15 @@ final class BrokerConfigTest {
                 config.warnings());
     }
 
+    @Test
+    void anyNegativeRetentionIsUnlimited() {
+        for (String key : List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours")) {
+            TopicConfigs configs =
+                    TopicConfigs.ofBroker(BrokerConfig.of(Map.of(key, "-2")).given(), 1);
+            assertEquals(-1, configs.effective(ClusterImage.EMPTY, "t", TopicKeys.RETENTION_MS), key);
+        }
+    }
+
     /** Files of other makes and other times are to start a node, too. */
     @Test
     void oneWarningNamesWhatHasNoEffectAndWhatWasMeant() {
@@ -77,7 +89,7 @@ final class BrokerConfigTest {
                         + " log.cleaner.io.buffer.size (compaction reads and writes a megabyte at a time),"
                         + " log.message.format.version (every record format is accepted: remove it),"
                         + " log.retention.huors (did you mean log.retention.hours?),"
-                        + " ssl.engine.factory.class (not supported yet)."),
+                        + " ssl.engine.factory.class (plug-in classes are not loaded)."),
                 BrokerConfig.of(Map.of(
                                 "cluster.id", "spool",
                                 "log.cleaner.io.buffer.size", "4096",

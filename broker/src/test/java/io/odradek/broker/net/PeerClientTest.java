@@ -83,7 +83,7 @@ final class PeerClientTest {
 
     private Fate connect(Names names, String host, int port, PeerMemory memory) throws Exception {
         Shard shard = shards.shard(0);
-        PeerClient client = new PeerClient(names, shards, "test", memory, null, null);
+        PeerClient client = new PeerClient(names, shards, "test", memory, null, null, PeerClient.SocketOptions.DEFAULT);
         Fate fate = new Fate();
         CompletableFuture<Boolean> early = new CompletableFuture<>();
         shard.execute(() -> {

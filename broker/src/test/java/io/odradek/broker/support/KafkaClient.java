@@ -20,11 +20,17 @@ public final class KafkaClient implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private final Queue<Sent> sent = new ArrayDeque<>();
+    private final String clientId;
     private int correlationId;
 
     private record Sent(int correlationId, ApiKey key, short version) {}
 
     public KafkaClient(int port) throws IOException {
+        this(port, "test");
+    }
+
+    public KafkaClient(int port, String clientId) throws IOException {
+        this.clientId = clientId;
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(10_000);
@@ -33,7 +39,7 @@ public final class KafkaClient implements AutoCloseable {
 
     /** A whole frame, length included. */
     public byte[] frame(Request request, int version) {
-        ByteBuffer frame = OutFrame.request(++correlationId, "test", request, (short) version)
+        ByteBuffer frame = OutFrame.request(++correlationId, clientId, request, (short) version)
                 .toBuffer();
         sent.add(new Sent(correlationId, request.apiKey(), (short) version));
         byte[] bytes = new byte[frame.remaining()];

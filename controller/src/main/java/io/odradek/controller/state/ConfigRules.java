@@ -4,6 +4,7 @@ import io.odradek.controller.image.config.BrokerKeys;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ForeignKeys;
 import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.IgnoredKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.StreamsKeys;
@@ -39,7 +40,12 @@ final class ConfigRules {
 
     /** The config {@code name} of a broker or of all; refuses what a running one cannot follow. */
     static ConfigKey<?> brokerKey(String name) throws Refusal {
-        @Nullable ConfigKey<?> key = BrokerKeys.all().get(name);
+        @Nullable ConfigKey<?> key = BrokerKeys.find(name);
+        if (key == null && IgnoredKeys.reasons().containsKey(name)) {
+            throw new Refusal(
+                    ErrorCode.INVALID_REQUEST,
+                    "Cannot update these configs dynamically: [%s]; %s.".formatted(name, ForeignKeys.why(name)));
+        }
         if (key == null) {
             throw unknown("broker", name, ForeignKeys.why(name));
         }
@@ -98,6 +104,12 @@ final class ConfigRules {
                                 bounded.min().name(),
                                 bounded.max().name()));
             }
+        }
+        ConfigKey<Integer> interval = GroupOwnKeys.STREAMS_OFFSET_INTERVAL_MS.key();
+        int shortest = StreamsKeys.OFFSET_INTERVAL_MIN_MS.in(fixed);
+        if (configs.containsKey(interval.name()) && interval.in(configs) < shortest) {
+            throw invalid("%s must be at least %d (%s)."
+                    .formatted(interval.name(), shortest, StreamsKeys.OFFSET_INTERVAL_MIN_MS.name()));
         }
         atMost(configs, GroupOwnKeys.STREAMS_STANDBYS, StreamsKeys.STANDBYS_MAX, fixed);
         atMost(configs, GroupOwnKeys.STREAMS_WARMUPS, StreamsKeys.WARMUPS_MAX, fixed);

@@ -32,6 +32,19 @@ final class LogDirMoves {
         this.out = out;
     }
 
+    void throttle(Collection<TopicPartitionReplica> replicas, long bytesPerSecond)
+            throws ExecutionException, InterruptedException {
+        new Throttles(admin)
+                .setForLogDirs(
+                        replicas.stream().map(TopicPartitionReplica::brokerId).toList(), bytesPerSecond);
+        out.println("The replica-alter-dir throttle limit was set to %d B/s".formatted(bytesPerSecond));
+    }
+
+    Map<TopicPartitionReplica, ReplicaLogDirInfo> describe(Collection<TopicPartitionReplica> replicas)
+            throws ExecutionException, InterruptedException {
+        return admin.describeReplicaLogDirs(replicas).all().get();
+    }
+
     /** Has each begin; those that a broker does not have yet as soon as it has. */
     void start(Map<TopicPartitionReplica, String> target, long timeoutMs)
             throws ExecutionException, InterruptedException {
@@ -77,12 +90,11 @@ final class LogDirMoves {
     }
 
     /** Says where each is. */
-    void verify(Map<TopicPartitionReplica, String> target) throws ExecutionException, InterruptedException {
+    void verify(Map<TopicPartitionReplica, String> target, Map<TopicPartitionReplica, ReplicaLogDirInfo> found) {
         if (target.isEmpty()) {
             return;
         }
-        Map<TopicPartitionReplica, ReplicaLogDirInfo> found =
-                admin.describeReplicaLogDirs(target.keySet()).all().get();
+
         sorted(target).forEach((replica, directory) -> out.println(status(replica, directory, found.get(replica))));
         out.println();
     }

@@ -82,7 +82,11 @@ public final class ReassignPartitionsCommand extends Tool {
                     "Copy to new replicas no faster than this, from and to each broker. With --additional it changes the limit on the way; --verify removes it at the end.")
     private @Nullable Long throttle;
 
-    @Option(names = "--replica-alter-log-dirs-throttle", paramLabel = "<bytes/s>", description = "Not supported yet.")
+    @Option(
+            names = "--replica-alter-log-dirs-throttle",
+            paramLabel = "<bytes/s>",
+            description =
+                    "Copy between the log directories of a broker no faster than this; --verify removes the limit at the end.")
     private @Nullable Long logDirsThrottle;
 
     @Option(
@@ -117,15 +121,20 @@ public final class ReassignPartitionsCommand extends Tool {
                 reassigner.generate(PartitionJson.topics(TextArgument.read(topics)), ids(brokers), !disableRackAware);
             } else if (plan != null) {
                 var assignment = PartitionJson.assignment(TextArgument.read(plan));
+                var directories = PartitionJson.logDirs(TextArgument.read(plan));
+                LogDirMoves moves = new LogDirMoves(admin, out());
                 if (execute) {
                     Long rate = throttle;
                     reassigner.execute(assignment, additional, !disallowFactorChange, rate == null ? -1 : rate);
+                    moveBetweenDirectories(moves, directories);
                 } else if (verify) {
-                    reassigner.verify(assignment, preserveThrottles);
+                    var found = moves.describe(directories.keySet());
+                    boolean copying = found.values().stream().anyMatch(info -> info.getFutureReplicaLogDir() != null);
+                    reassigner.verify(assignment, preserveThrottles || copying);
+                    moves.verify(directories, found);
                 } else {
                     reassigner.cancel(assignment.keySet(), preserveThrottles);
                 }
-                moveBetweenDirectories(new LogDirMoves(admin, out()), PartitionJson.logDirs(TextArgument.read(plan)));
             }
         }
         return 0;
@@ -133,12 +142,12 @@ public final class ReassignPartitionsCommand extends Tool {
 
     private void moveBetweenDirectories(LogDirMoves moves, Map<TopicPartitionReplica, String> target)
             throws ExecutionException, InterruptedException {
-        if (execute) {
-            Long patience = timeout;
-            moves.start(target, patience == null ? START_TIMEOUT_MS : patience);
-        } else if (verify) {
-            moves.verify(target);
+        Long rate = logDirsThrottle;
+        if (rate != null && rate >= 0) {
+            moves.throttle(target.keySet(), rate);
         }
+        Long patience = timeout;
+        moves.start(target, patience == null ? START_TIMEOUT_MS : patience);
     }
 
     private static List<Integer> ids(String text) {

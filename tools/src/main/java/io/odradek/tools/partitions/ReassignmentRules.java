@@ -52,10 +52,7 @@ final class ReassignmentRules {
                         "Option \"[%s]\" can't be used with action \"[%s]\"".formatted(rule.option(), action));
             }
         }
-        if (given.test("replica-alter-log-dirs-throttle")) {
-            return Optional.of(
-                    "--replica-alter-log-dirs-throttle: this version does not throttle moves between the directories of a broker and would only pretend to; leave the option out");
-        }
+
         return Optional.empty();
     }
 

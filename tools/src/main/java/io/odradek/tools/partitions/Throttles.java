@@ -21,6 +21,8 @@ public final class Throttles {
     public static final String LEADERS = "leader.replication.throttled.replicas";
     public static final String FOLLOWERS = "follower.replication.throttled.replicas";
 
+    private static final String LOG_DIR_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
+
     private final Admin admin;
 
     Throttles(Admin admin) {
@@ -45,10 +47,24 @@ public final class Throttles {
         }
     }
 
-    void clear(Collection<Integer> brokers, Collection<String> topics) throws ExecutionException, InterruptedException {
+    /** Limits the copies between the log directories of each broker. */
+    void setForLogDirs(Collection<Integer> brokers, long bytesPerSecond)
+            throws ExecutionException, InterruptedException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         for (int broker : brokers) {
-            changes.put(broker(broker), ops(RATES, _ -> null, AlterConfigOp.OpType.DELETE));
+            changes.put(
+                    broker(broker),
+                    ops(List.of(LOG_DIR_RATE), _ -> Long.toString(bytesPerSecond), AlterConfigOp.OpType.SET));
+        }
+        admin.incrementalAlterConfigs(changes).all().get();
+    }
+
+    void clear(Collection<Integer> brokers, Collection<String> topics) throws ExecutionException, InterruptedException {
+        Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
+        List<String> rates =
+                Stream.concat(RATES.stream(), Stream.of(LOG_DIR_RATE)).toList();
+        for (int broker : brokers) {
+            changes.put(broker(broker), ops(rates, _ -> null, AlterConfigOp.OpType.DELETE));
         }
         for (String topic : topics) {
             changes.put(

@@ -116,8 +116,9 @@ final class ReassignmentPartsTest {
         assertEquals(
                 "Option \"[additional]\" can't be used with action \"[list]\"",
                 complaint("bootstrap-server", "list", "additional"));
-        assertTrue(complaint("bootstrap-server", "execute", "reassignment-json-file", "replica-alter-log-dirs-throttle")
-                .contains("does not throttle"));
+        assertEquals(
+                "",
+                complaint("bootstrap-server", "execute", "reassignment-json-file", "replica-alter-log-dirs-throttle"));
         assertEquals("", complaint("bootstrap-server", "execute", "reassignment-json-file", "throttle"));
     }
 

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which changes of the metadata may matter to a coordinator: topics that come and go, partitions
- * that are added or moved, racks, configs of groups. Not who leads and who is in sync.
+ * that are added or moved, racks, configs of groups and brokers. Not who leads and who is in sync.
  */
 final class ConcerningChanges {
     private ConcerningChanges() {}
 
     static boolean in(ImageDelta delta) {
-        return delta.configs().stream().anyMatch(r -> r.type() == ConfigResource.Type.GROUP)
+        return delta.configs().stream()
+                        .anyMatch(r -> r.type() == ConfigResource.Type.GROUP || r.type() == ConfigResource.Type.BROKER)
                 || delta.topics().values().stream().anyMatch(ConcerningChanges::concerns)
                 || delta.brokers().stream().anyMatch(id -> moved(delta, id));
     }

@@ -5,6 +5,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.TopicConfigs;
 import java.util.Map;
 
 /**
@@ -14,8 +15,7 @@ import java.util.Map;
  * @param delayedMax {@code group.share.max.delayed.records}
  * @param standbyMin {@code group.share.standby.min.records}
  * @param writeTimeoutMs {@code share.coordinator.write.timeout.ms}
- * @param deadLetterPrefix {@code errors.deadletterqueue.topic.name.prefix}
- * @param createsDeadLetterTopics {@code errors.deadletterqueue.auto.create.topics.enable}
+ * @param dynamic the source of the broker keys that can change at run time
  */
 public record ShareSettings(
         GroupNumber lockMs,
@@ -25,8 +25,7 @@ public record ShareSettings(
         int delayedMax,
         int standbyMin,
         int writeTimeoutMs,
-        String deadLetterPrefix,
-        boolean createsDeadLetterTopics) {
+        TopicConfigs dynamic) {
 
     public ShareRules of(ClusterImage image, String group) {
         Map<String, String> own = image.configsOf(ConfigResource.group(group));

@@ -5,16 +5,15 @@ import java.util.concurrent.TimeUnit;
 
 /** How long a follower waits after errors, for one partition in one leader epoch. Confined to its shard. */
 final class FetchPauses {
-    private static final long USUAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private long aheadNanos = TimeUnit.MILLISECONDS.toNanos(1);
 
-    long nanosAfter(ErrorCode error) {
+    long nanosAfter(ErrorCode error, long backoffNanos) {
         if (error != ErrorCode.UNKNOWN_LEADER_EPOCH) {
-            return USUAL_NANOS;
+            return backoffNanos;
         }
         // This broker has heard of the election before the leader, which is about to; producers wait for both.
-        aheadNanos = Math.min(2 * aheadNanos, USUAL_NANOS);
+        aheadNanos = Math.min(2 * aheadNanos, backoffNanos);
         return aheadNanos;
     }
 }

@@ -8,5 +8,7 @@ package io.odradek.broker.replica.follow;
  * @param bytes most bytes of one partition in one fetch
  * @param responseBytes most bytes of one fetch
  * @param silenceNanos how long a leader may leave a fetch unanswered
+ * @param backoffNanos how long a partition is not fetched after an error
  */
-public record FetchSettings(String listener, int waitMs, int bytes, int responseBytes, long silenceNanos) {}
+public record FetchSettings(
+        String listener, int waitMs, int bytes, int responseBytes, long silenceNanos, long backoffNanos) {}

@@ -402,6 +402,6 @@ final class LeaderFetcher implements LeaderLink.User, FollowerCredit.Stream {
                                 mention(key);
                             }
                         },
-                        from.pauses().nanosAfter(error));
+                        from.pauses().nanosAfter(error, settings.backoffNanos()));
     }
 }

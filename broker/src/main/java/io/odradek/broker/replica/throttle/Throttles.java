@@ -4,23 +4,30 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.shard.Shard;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The replication quotas of a broker: for what it sends as a leader, and for what it fetches as a
- * follower.
+ * The replication quotas of a broker: for what it sends as a leader, for what it fetches as a follower, and for
+ * what it copies between its log directories.
  */
-public record Throttles(ReplicationThrottle leading, ReplicationThrottle following) {
+public record Throttles(ReplicationThrottle leading, ReplicationThrottle following, ReplicationThrottle moving) {
 
-    /** Both measured over so many windows of that length. */
-    public Throttles(Shard control, int windows, long windowNanos) {
+    /** The windows are those of replication between brokers; {@code configs} has those of moves. */
+    public Throttles(Shard control, int windows, long windowNanos, TopicConfigs configs) {
         this(
                 new ReplicationThrottle(control, windows, windowNanos),
-                new ReplicationThrottle(control, windows, windowNanos));
+                new ReplicationThrottle(control, windows, windowNanos),
+                new ReplicationThrottle(
+                        control,
+                        configs.ofThisBroker(ClusterImage.EMPTY, ReplicationKeys.MOVE_WINDOWS),
+                        TimeUnit.SECONDS.toNanos(
+                                configs.ofThisBroker(ClusterImage.EMPTY, ReplicationKeys.MOVE_WINDOW_SECONDS))));
     }
 
     /** Adopts what the configs say as of {@code image}. */
     public void configure(TopicConfigs configs, ClusterImage image) {
         leading.limit(configs.ofThisBroker(image, ReplicationKeys.LEADER_THROTTLED_RATE));
         following.limit(configs.ofThisBroker(image, ReplicationKeys.FOLLOWER_THROTTLED_RATE));
+        moving.limit(configs.ofThisBroker(image, ReplicationKeys.MOVE_RATE));
     }
 }

@@ -253,7 +253,13 @@ final class ConsumerHeartbeatTest {
     void fullGroupTakesNobodyMore() {
         GroupSettings.Consumer d = GroupSettings.Consumer.DEFAULTS;
         var small = new GroupSettings.Consumer(
-                d.sessionTimeout(), d.heartbeatInterval(), 1, d.assignors(), d.migration(), d.regexRefreshIntervalMs());
+                d.sessionTimeout(),
+                d.heartbeatInterval(),
+                1,
+                d.assignors(),
+                d.migration(),
+                d.regexRefreshIntervalMs(),
+                d.assignmentInterval());
         TestCoordinator one = new TestCoordinator(
                 new GroupSettings(GroupSettings.Classic.DEFAULTS, small, GroupSettings.Offsets.DEFAULTS));
         new ConsumerClient(one, "A", "t").beat();

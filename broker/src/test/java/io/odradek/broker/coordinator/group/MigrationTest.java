@@ -32,7 +32,8 @@ final class MigrationTest {
                         d.maxSize(),
                         d.assignors(),
                         policy,
-                        d.regexRefreshIntervalMs()),
+                        d.regexRefreshIntervalMs(),
+                        d.assignmentInterval()),
                 GroupSettings.Offsets.DEFAULTS));
         made.metadata(Topics.image(Map.of("t", 4)));
         return made;

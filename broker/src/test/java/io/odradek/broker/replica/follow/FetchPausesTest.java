@@ -19,9 +19,14 @@ final class FetchPausesTest {
         assertEquals(List.of(100L, 100L), pausesMs(ErrorCode.KAFKA_STORAGE_ERROR, 2));
     }
 
+    @Test
+    void theConfiguredBackoffApplies() {
+        assertEquals(7_000, new FetchPauses().nanosAfter(ErrorCode.KAFKA_STORAGE_ERROR, 7_000));
+    }
+
     private static List<Long> pausesMs(ErrorCode error, int times) {
         FetchPauses pauses = new FetchPauses();
-        return Stream.generate(() -> TimeUnit.NANOSECONDS.toMillis(pauses.nanosAfter(error)))
+        return Stream.generate(() -> TimeUnit.NANOSECONDS.toMillis(pauses.nanosAfter(error, 100_000_000)))
                 .limit(times)
                 .toList();
     }

@@ -3,21 +3,41 @@ package io.odradek.controller.image.config;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Every key that is declared. */
 public final class BrokerKeys {
     private BrokerKeys() {}
 
     private static final Map<String, ConfigKey<?>> BY_NAME = byName();
+    private static final Pattern LISTENER_LIMIT =
+            Pattern.compile("listener\\.name\\.[^.A-Z]+\\.(max\\.connections|max\\.connection\\.creation\\.rate)");
 
     /** All keys, by name. */
     public static Map<String, ConfigKey<?>> all() {
         return BY_NAME;
     }
 
-    /** The same, by what they are about. */
+    /** A declared key, or a connection limit with a listener prefix. */
+    public static @Nullable ConfigKey<?> find(String name) {
+        Matcher limit = LISTENER_LIMIT.matcher(name);
+        return limit.matches()
+                ? Objects.requireNonNull(BY_NAME.get(limit.group(1))).named(name)
+                : BY_NAME.get(name);
+    }
+
+    /** {@code key} with the prefix of one listener. */
+    public static <T> ConfigKey<T> ofListener(String listener, ConfigKey<T> key) {
+        return key.named("listener.name." + listener.toLowerCase(Locale.ROOT) + "." + key.name());
+    }
+
+    /** All declared keys, by topic. */
     static Map<String, List<ConfigKey<?>>> chapters() {
         Map<String, List<ConfigKey<?>>> chapters = new LinkedHashMap<>();
         chapters.put("The node and the controllers' quorum", NodeKeys.ALL);
@@ -35,6 +55,7 @@ public final class BrokerKeys {
         chapters.put("Streams groups", StreamsKeys.ALL);
         chapters.put("Transactions", TransactionKeys.ALL);
         chapters.put("Console, balancing, metrics of clients", OperationKeys.ALL);
+        chapters.put("Accepted for compatibility", InertKeys.ALL);
         return chapters;
     }
 

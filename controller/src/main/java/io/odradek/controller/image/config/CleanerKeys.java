@@ -28,7 +28,8 @@ public final class CleanerKeys {
                     128L << 20,
                     1 << 20,
                     "Memory for the keys of the partitions compacted at once, taken when needed.")
-            .dynamic();
+            .dynamic()
+            .roundedUp(1, 1 << 20);
     public static final ConfigKey<Double> LOAD_FACTOR = ofDouble(
                     "log.cleaner.io.buffer.load.factor", 0.9, 0.1, 1, "How full the memory for keys may get.")
             .dynamic();

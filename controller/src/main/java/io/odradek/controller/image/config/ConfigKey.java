@@ -127,6 +127,16 @@ public record ConfigKey<T>(
         return with(Trait.WITHOUT_EFFECT);
     }
 
+    /** The same key, with every value below {@code floor} read as {@code floor}. */
+    ConfigKey<T> roundedUpTo(long floor) {
+        return roundedUp(type == ConfigType.LONG ? Long.MIN_VALUE : Integer.MIN_VALUE, floor);
+    }
+
+    /** The same key, with the values from {@code lowest} to {@code floor} read as {@code floor}. */
+    ConfigKey<T> roundedUp(long lowest, long floor) {
+        return new ConfigKey<>(name, type, defaultText, rule.roundingUp(lowest, floor), traits, doc);
+    }
+
     /** The same key under another name. */
     public ConfigKey<T> named(String other) {
         return new ConfigKey<>(other, type, defaultText, rule, traits, doc);

@@ -1,9 +1,5 @@
 package io.odradek.controller.image.config;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +39,6 @@ public final class ForeignKeys {
                     "controlled.shutdown.retry.backoff.ms",
                     "a stop is one conversation with the controller: remove it"),
             Map.entry("delegation.token.master.key", "it is called delegation.token.secret.key now"),
-            Map.entry("sasl.jaas.config", "write listener.name.NAME.MECHANISM.sasl.jaas.config, both in lower case"),
             Map.entry("offsets.commit.required.acks", "offsets are always committed with acks=all: remove it"),
             Map.entry("quota.producer.default", "quotas are set with kafka-configs.sh --entity-type clients"),
             Map.entry("quota.consumer.default", "quotas are set with kafka-configs.sh --entity-type clients"));
@@ -70,10 +65,14 @@ public final class ForeignKeys {
         if (instead != null) {
             return instead;
         }
-        if (Apaches.KEYS.contains(name) || isPrefixed(name)) {
+        @Nullable String reason = IgnoredKeys.reasons().get(name);
+        if (reason != null) {
+            return reason;
+        }
+        if (isPrefixed(name)) {
             return "not supported yet";
         }
-        Set<String> known = new TreeSet<>(Apaches.KEYS);
+        Set<String> known = new TreeSet<>(IgnoredKeys.reasons().keySet());
         known.addAll(BrokerKeys.all().keySet());
         return didYouMean(name, known);
     }
@@ -99,26 +98,6 @@ public final class ForeignKeys {
                 .limit(2)
                 .toList();
         return close.isEmpty() ? "" : "did you mean " + String.join(" or ", close) + "?";
-    }
-
-    /** Read once, and only where somebody names a key that is not declared. */
-    private static final class Apaches {
-        /** Every key of Apache Kafka 4.4 that a broker or controller accepts. */
-        static final Set<String> KEYS = read();
-
-        private static Set<String> read() {
-            try (InputStream in = ForeignKeys.class.getResourceAsStream("apache-keys.txt")) {
-                if (in == null) {
-                    throw new IllegalStateException("apache-keys.txt is missing from this build");
-                }
-                return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .filter(line -> !line.startsWith("#"))
-                        .collect(Collectors.toUnmodifiableSet());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 
     /** Edits between two names (Levenshtein). */

@@ -43,23 +43,27 @@ public final class GroupKeys {
     public static final ConfigKey<Integer> LOAD_BYTES =
             ofInt("offsets.load.buffer.size", 5 << 20, 1, "Bytes read at once when a coordinator is loaded.");
     public static final ConfigKey<Integer> MIN_SESSION_MS = ofInt(
-            "group.min.session.timeout.ms", 6_000, 1, "The shortest session timeout a classic member may ask for.");
+                    "group.min.session.timeout.ms",
+                    6_000,
+                    0,
+                    "The shortest session timeout a classic member may ask for.")
+            .roundedUpTo(0);
     public static final ConfigKey<Integer> MAX_SESSION_MS = ofInt(
             "group.max.session.timeout.ms", 1_800_000, 1, "The longest session timeout a classic member may ask for.");
     public static final ConfigKey<Integer> INITIAL_DELAY_MS = ofInt(
-            "group.initial.rebalance.delay.ms",
-            3_000,
-            0,
-            "How long the first rebalance of a classic group waits for more members.");
+                    "group.initial.rebalance.delay.ms",
+                    3_000,
+                    0,
+                    "How long the first rebalance of a classic group waits for more members.")
+            .roundedUpTo(0);
     public static final ConfigKey<Integer> MAX_SIZE =
             ofInt("group.max.size", Integer.MAX_VALUE, 1, "Most members that a classic group may have.");
     public static final ConfigKey<List<String>> PROTOCOLS = key(
-                    "group.coordinator.rebalance.protocols",
-                    ConfigType.LIST,
-                    "classic,consumer,streams",
-                    ValueRule.someOf("classic", "consumer", "streams", "share"),
-                    "every protocol is served; share.version and streams.version (kafka-features.sh) turn theirs off.")
-            .withoutEffect();
+            "group.coordinator.rebalance.protocols",
+            ConfigType.LIST,
+            "classic,consumer,streams",
+            ValueRule.someOf("classic", "consumer", "streams", "share"),
+            "Group protocols that this broker serves. Classic groups are always served, and share.version decides about share groups.");
     public static final ConfigKey<Integer> CONSUMER_SESSION_MS = ofInt(
             "group.consumer.session.timeout.ms",
             45_000,
@@ -92,6 +96,7 @@ public final class GroupKeys {
             "The longest heartbeat interval that a consumer group may have.");
     public static final ConfigKey<Integer> CONSUMER_MAX_SIZE = ofInt(
             "group.consumer.max.size", Integer.MAX_VALUE, 1, "Most members that a consumer group (KIP-848) may have.");
+    public static final KeyWithBounds CONSUMER_ASSIGNMENT_MS = KeyWithBounds.assignmentInterval("consumer");
     public static final ConfigKey<List<String>> CONSUMER_ASSIGNORS = key(
             "group.consumer.assignors",
             ConfigType.LIST,
@@ -142,6 +147,9 @@ public final class GroupKeys {
             CONSUMER_MIN_HEARTBEAT_MS,
             CONSUMER_MAX_HEARTBEAT_MS,
             CONSUMER_MAX_SIZE,
+            CONSUMER_ASSIGNMENT_MS.usual(),
+            CONSUMER_ASSIGNMENT_MS.min(),
+            CONSUMER_ASSIGNMENT_MS.max(),
             CONSUMER_ASSIGNORS,
             CONSUMER_MIGRATION,
             CONSUMER_REGEX_REFRESH_MS);

@@ -2,7 +2,6 @@ package io.odradek.controller.image.config;
 
 import static io.odradek.controller.image.config.ConfigKey.key;
 import static io.odradek.controller.image.config.ConfigKey.ofBoolean;
-import static io.odradek.controller.image.config.ConfigKey.ofInt;
 import static io.odradek.controller.image.config.ConfigKey.ofString;
 
 import java.util.Collections;
@@ -71,14 +70,22 @@ public final class GroupOwnKeys {
     public static final ResourceKey<List<String>> STREAMS_TAGS =
             same("streams.rack.aware.assignment.tags", StreamsKeys.TAGS);
 
+    public static final Bounded ASSIGNMENT_MS =
+            bounded("consumer.assignment.interval.ms", GroupKeys.CONSUMER_ASSIGNMENT_MS);
+    public static final Bounded SHARE_ASSIGNMENT_MS = bounded("share.assignment.interval.ms", ShareKeys.ASSIGNMENT_MS);
+    public static final Bounded STREAMS_ASSIGNMENT_MS =
+            bounded("streams.assignment.interval.ms", StreamsKeys.ASSIGNMENT_MS);
+
     static {
-        String atOnce =
-                "assignments are made at once; those of a consumer or share group of more than 100 members after a pause of 1 ms for every five.";
-        for (String kind : List.of("consumer", "share", "streams")) {
-            idle(ofInt(kind + ".assignment.interval.ms", 1000, 0, atOnce));
-            idle(ofBoolean(kind + ".assignor.offload.enable", true, atOnce));
+        for (ConfigKey<Boolean> offload : InertKeys.ASSIGNOR_OFFLOAD) {
+            same(offload.name().substring("group.".length()), offload);
         }
-        idle(ofString("streams.assignor.name", "sticky", "sticky is the only assignor."));
+        alone(key(
+                "streams.assignor.name",
+                ConfigType.STRING,
+                "sticky",
+                ValueRule.oneOf("sticky"),
+                "The task assignor of a streams group."));
     }
 
     /** Those that must be within the brokers' bounds. */
@@ -92,7 +99,10 @@ public final class GroupOwnKeys {
                 SHARE_LOCKS,
                 SHARE_DELIVERIES,
                 STREAMS_SESSION_MS,
-                STREAMS_HEARTBEAT_MS);
+                STREAMS_HEARTBEAT_MS,
+                ASSIGNMENT_MS,
+                SHARE_ASSIGNMENT_MS,
+                STREAMS_ASSIGNMENT_MS);
     }
 
     /** All of them, by name. */
@@ -110,10 +120,6 @@ public final class GroupOwnKeys {
 
     private static <T> ResourceKey<T> alone(ConfigKey<T> key) {
         return add(ResourceKey.alone(key));
-    }
-
-    private static void idle(ConfigKey<?> key) {
-        var _ = alone(key.withoutEffect());
     }
 
     private static <T> ResourceKey<T> add(ResourceKey<T> key) {

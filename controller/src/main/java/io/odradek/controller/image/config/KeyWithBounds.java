@@ -13,6 +13,22 @@ public record KeyWithBounds(ConfigKey<Integer> usual, ConfigKey<Integer> min, Co
                 ConfigKey.ofInt(prefix + "max." + name, most, 1, "The most " + own + " that a group may have."));
     }
 
+    /** @param type {@code consumer}, {@code share} or {@code streams} */
+    static KeyWithBounds assignmentInterval(String type) {
+        String prefix = "group." + type + ".";
+        String name = "assignment.interval.ms";
+        String bound = "The %s %s.%s that a group may have.";
+        return new KeyWithBounds(
+                ConfigKey.ofInt(
+                                prefix + name,
+                                0,
+                                0,
+                                "Minimum time between two target assignments of a " + type + " group.")
+                        .dynamic(),
+                ConfigKey.ofInt(prefix + "min." + name, 0, 0, bound.formatted("least", type, name)),
+                ConfigKey.ofInt(prefix + "max." + name, 15_000, 0, bound.formatted("most", type, name)));
+    }
+
     Stream<ConfigKey<?>> all() {
         return Stream.of(usual, min, max);
     }

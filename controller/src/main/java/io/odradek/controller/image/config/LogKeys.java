@@ -45,6 +45,12 @@ public final class LogKeys {
             1 << 30,
             "Odradek's own. With log.flush.policy=sync, small appends to all partitions of a log directory are flushed"
                     + " together, in a file that grows to this size. Below 65536, each partition flushes its own segment.");
+    public static final ConfigKey<Integer> RECOVERY_CHECKPOINT_MS = ofInt(
+                    "log.flush.offset.checkpoint.interval.ms",
+                    60_000,
+                    100,
+                    "How often a broker starts to advance the recovery points of its logs. Many logs take turns, for up to 50 s.")
+            .roundedUp(0, 100);
     public static final ConfigKey<Integer> RECOVERY_THREADS = ofInt(
                     "num.recovery.threads.per.data.dir", 2, 1, "num.io.threads recover logs.")
             .dynamic()
@@ -92,19 +98,23 @@ public final class LogKeys {
             .dynamic();
     public static final ConfigKey<Long> RETENTION_MS = ofOptionalLong(
                     "log.retention.ms", -1, "How long a closed segment is kept, in milliseconds; -1: for ever.")
-            .dynamic();
+            .dynamic()
+            .roundedUpTo(-1);
     public static final ConfigKey<Integer> RETENTION_MINUTES = key(
-            "log.retention.minutes",
-            ConfigType.INT,
-            null,
-            ValueRule.integer(-1, Integer.MAX_VALUE),
-            "How long a closed segment is kept, in minutes, where log.retention.ms is" + " not set; -1: for ever.");
+                    "log.retention.minutes",
+                    ConfigType.INT,
+                    null,
+                    ValueRule.integer(-1, Integer.MAX_VALUE),
+                    "How long a closed segment is kept, in minutes, where log.retention.ms is"
+                            + " not set; -1: for ever.")
+            .roundedUpTo(-1);
     public static final ConfigKey<Integer> RETENTION_HOURS = ofInt(
-            "log.retention.hours",
-            168,
-            -1,
-            "How long a closed segment is kept, in hours, where neither"
-                    + " log.retention.ms nor log.retention.minutes is set; -1: for ever.");
+                    "log.retention.hours",
+                    168,
+                    -1,
+                    "How long a closed segment is kept, in hours, where neither"
+                            + " log.retention.ms nor log.retention.minutes is set; -1: for ever.")
+            .roundedUpTo(-1);
     public static final ConfigKey<Long> RETENTION_BYTES = ofLong(
                     "log.retention.bytes",
                     -1,
@@ -216,6 +226,7 @@ public final class LogKeys {
             CORDONED,
             FLUSH_POLICY,
             JOURNAL_BYTES,
+            RECOVERY_CHECKPOINT_MS,
             QUARANTINE_RETENTION_MS,
             SCRUB_INTERVAL_MS,
             SCRUB_BYTES_PER_SECOND,

@@ -79,16 +79,17 @@ public final class NetKeys {
             1,
             "Size of the largest request that is taken; a larger one closes its" + " connection.");
     public static final ConfigKey<Long> QUEUED_BYTES = ofLong(
-            "queued.max.request.bytes",
-            -1,
-            -1,
-            "Bytes of requests in flight, over all connections, above which nothing more"
-                    + " is read; -1: a quarter of the largest heap.");
+                    "queued.max.request.bytes",
+                    -1,
+                    -1,
+                    "Bytes of requests in flight, over all connections, above which nothing more"
+                            + " is read; -1: a quarter of the largest heap.")
+            .roundedUpTo(-1);
     public static final ConfigKey<Integer> CONNECTIONS = ofInt(
                     "max.connections",
                     Integer.MAX_VALUE,
                     0,
-                    "Clients' connections at the same time; brokers and administrators are let" + " in above it.")
+                    "Clients' connections at the same time; brokers and administrators are let in above it. With the prefix listener.name.NAME. it limits one listener.")
             .dynamic();
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP = ofInt(
                     "max.connections.per.ip",
@@ -108,19 +109,25 @@ public final class NetKeys {
                     "max.connection.creation.rate",
                     Integer.MAX_VALUE,
                     1,
-                    "New connections a second; others wait to be accepted. The brokers' own"
-                            + " listener has no such limit.")
+                    "New connections per second; others wait to be accepted. The inter-broker listener is exempt unless it is the only one. With the prefix listener.name.NAME. it limits one listener.")
+            .roundedUp(0, 1)
             .dynamic();
     public static final ConfigKey<Long> IDLE_MS = ofLong(
-            "connections.max.idle.ms",
-            600_000,
-            -1,
-            "How long a connection may be silent before it is closed; -1: for ever.");
+                    "connections.max.idle.ms",
+                    600_000,
+                    -1,
+                    "How long a connection may be silent before it is closed; -1: for ever.")
+            .roundedUpTo(-1);
     public static final ConfigKey<Integer> REQUEST_TIMEOUT_MS = ofInt(
             "request.timeout.ms",
             30_000,
             1,
             "How long a request that a broker forwards to the active controller may" + " take.");
+    public static final ConfigKey<Long> CONNECT_TIMEOUT_MS = ofLong(
+            "socket.connection.setup.timeout.ms",
+            2000,
+            1,
+            "How long a TCP connection to another broker may take to be established.");
     public static final ConfigKey<String> METRICS_LISTENER = ofString(
             "metrics.listener",
             "",
@@ -145,5 +152,6 @@ public final class NetKeys {
             CONNECTION_RATE,
             IDLE_MS,
             REQUEST_TIMEOUT_MS,
+            CONNECT_TIMEOUT_MS,
             METRICS_LISTENER);
 }

@@ -34,6 +34,12 @@ public final class NodeKeys {
             false,
             "Odradek's own: kafka-server-start.sh formats the directory in log.dirs if it is"
                     + " new. For a node that is the whole cluster.");
+    public static final ConfigKey<List<String>> CONFIG_PROVIDERS = key(
+            "config.providers",
+            ConfigType.LIST,
+            "",
+            ValueRule.list(),
+            "Names of the providers that resolve ${NAME:...} in server.properties. config.providers.NAME.class is Apache Kafka's EnvVarConfigProvider, FileConfigProvider or DirectoryConfigProvider.");
     public static final ConfigKey<String> RACK = ofString(
             "broker.rack", null, "The rack this broker is in; the replicas of a partition are spread over" + " racks.");
     public static final ConfigKey<List<QuorumVoter>> QUORUM_VOTERS = key(
@@ -68,18 +74,18 @@ public final class NodeKeys {
             50,
             "How long the active controller may be silent before another is elected.");
     public static final ConfigKey<Integer> FETCH_TIMEOUT_MS = ofInt(
-                    "controller.quorum.fetch.timeout.ms",
-                    2000,
-                    0,
-                    "controller.quorum.election.timeout.ms is the one timer of elections.")
-            .withoutEffect();
+            "controller.quorum.fetch.timeout.ms",
+            1000,
+            0,
+            "If set, and longer than controller.quorum.election.timeout.ms, it takes its place: elections have one timer.");
     public static final ConfigKey<Integer> QUORUM_REQUEST_TIMEOUT_MS = ofInt(
             "controller.quorum.request.timeout.ms",
             2000,
             1,
             "How long a request to a controller may take before another is asked.");
-    public static final ConfigKey<Integer> QUORUM_BACKOFF_MS =
-            ofInt("controller.quorum.retry.backoff.ms", 20, 1, "Pause before a controller is asked again.");
+    public static final ConfigKey<Integer> QUORUM_BACKOFF_MS = ofInt(
+                    "controller.quorum.retry.backoff.ms", 20, 1, "Pause before a controller is asked again.")
+            .roundedUp(0, 1);
     public static final ConfigKey<Integer> SESSION_TIMEOUT_MS = ofInt(
             "broker.session.timeout.ms",
             9000,
@@ -112,6 +118,11 @@ public final class NodeKeys {
             60_000,
             1,
             "How long a starting broker waits for a controller that registers it," + " before it gives up.");
+    public static final ConfigKey<Long> STARTUP_MS = ofLong(
+            "server.max.startup.time.ms",
+            Long.MAX_VALUE,
+            0,
+            "How long a broker may wait to be unfenced after it has recovered its logs, before it exits.");
     public static final ConfigKey<Boolean> CONTROLLED_SHUTDOWN = ofBoolean(
             "controlled.shutdown.enable", true, "Whether a broker hands over its leaderships before it stops.");
     public static final ConfigKey<String> METADATA_DIR = ofString(
@@ -131,12 +142,18 @@ public final class NodeKeys {
             "Time after which a controller writes a snapshot of the metadata log; 0:" + " only by size.");
     public static final ConfigKey<Integer> METADATA_SEGMENT_BYTES =
             ofInt("metadata.log.segment.bytes", 16 << 20, 1024, "Size at which a new file of the metadata log begins.");
+    public static final ConfigKey<Long> METADATA_RETENTION_BYTES = ConfigKey.ofOptionalLong(
+                    "metadata.max.retention.bytes",
+                    -1,
+                    "Size to which the metadata log is trimmed after a snapshot, in whole segments and never past the previous snapshot. Unset or -1: a fifth of metadata.log.max.record.bytes.between.snapshots.")
+            .roundedUpTo(-1);
 
     static final List<ConfigKey<?>> ALL = List.of(
             ROLES,
             NODE_ID,
             BROKER_ID,
             FORMAT_NEW_NODE,
+            CONFIG_PROVIDERS,
             RACK,
             QUORUM_VOTERS,
             QUORUM_BOOTSTRAP,
@@ -151,9 +168,11 @@ public final class NodeKeys {
             SLOW_FSYNC_MS,
             HEARTBEAT_MS,
             REGISTRATION_TIMEOUT_MS,
+            STARTUP_MS,
             CONTROLLED_SHUTDOWN,
             METADATA_DIR,
             SNAPSHOT_BYTES,
             SNAPSHOT_MS,
-            METADATA_SEGMENT_BYTES);
+            METADATA_SEGMENT_BYTES,
+            METADATA_RETENTION_BYTES);
 }

@@ -11,13 +11,13 @@ public final class QuotaKeys {
     public static final ConfigKey<Integer> WINDOWS = ofInt(
             "quota.window.num",
             11,
-            2,
+            1,
             "Over how many windows a client's quota holds: who took nothing may take all but one of them at once.");
     public static final ConfigKey<Integer> WINDOW_SECONDS =
             ofInt("quota.window.size.seconds", 1, 1, 3600, "Length of a window of quota.window.num.");
 
     public static final ConfigKey<Integer> CONTROLLER_WINDOWS = ofInt(
-            "controller.quota.window.num", 11, 2, "The same for controller_mutation_rate, which controllers measure.");
+            "controller.quota.window.num", 11, 1, "The same for controller_mutation_rate, which controllers measure.");
     public static final ConfigKey<Integer> CONTROLLER_WINDOW_SECONDS = ofInt(
             "controller.quota.window.size.seconds", 1, 1, 3600, "Length of a window of controller.quota.window.num.");
 

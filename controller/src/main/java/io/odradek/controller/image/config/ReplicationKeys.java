@@ -65,11 +65,10 @@ public final class ReplicationKeys {
             0,
             "Most bytes that a follower fetches at once, over all partitions.");
     public static final ConfigKey<Integer> FETCH_BACKOFF_MS = ofInt(
-                    "replica.fetch.backoff.ms",
-                    1000,
-                    0,
-                    "a failed fetch is tried again after 20 ms, later after 500 ms.")
-            .withoutEffect();
+            "replica.fetch.backoff.ms",
+            100,
+            0,
+            "Backoff of a follower after a fetch error for a partition. A leader change ends it early.");
     public static final ConfigKey<Integer> FETCHERS = ofInt(
                     "num.replica.fetchers",
                     1,
@@ -83,6 +82,11 @@ public final class ReplicationKeys {
             1,
             "How long a follower waits for its leader's answer, beyond"
                     + " replica.fetch.wait.max.ms, before it connects anew.");
+    public static final ConfigKey<Integer> RECEIVE_BUFFER = ofInt(
+            "replica.socket.receive.buffer.bytes",
+            -1,
+            -1,
+            "Receive buffer (SO_RCVBUF) of connections to other brokers; -1: the system tunes it.");
     public static final ConfigKey<Long> CHECKPOINT_MS = ofLong(
             "replica.high.watermark.checkpoint.interval.ms",
             5000,
@@ -143,6 +147,22 @@ public final class ReplicationKeys {
             1,
             "Length of a window of replication.quota.window.num; after a quiet time"
                     + " one window's worth may pass at once.");
+    public static final ConfigKey<Long> MOVE_RATE = ofLong(
+                    "replica.alter.log.dirs.io.max.bytes.per.second",
+                    Long.MAX_VALUE,
+                    0,
+                    "Bytes per second that the broker copies between its log directories.")
+            .dynamic();
+    public static final ConfigKey<Integer> MOVE_WINDOWS = ofInt(
+            "alter.log.dirs.replication.quota.window.num",
+            11,
+            1,
+            "Over how many windows the rate of copies between log directories is measured.");
+    public static final ConfigKey<Integer> MOVE_WINDOW_SECONDS = ofInt(
+            "alter.log.dirs.replication.quota.window.size.seconds",
+            1,
+            1,
+            "Length of a window of alter.log.dirs.replication.quota.window.num.");
 
     static final List<ConfigKey<?>> ALL = List.of(
             AUTO_CREATE_TOPICS,
@@ -162,6 +182,7 @@ public final class ReplicationKeys {
             FETCH_BACKOFF_MS,
             FETCHERS,
             SOCKET_TIMEOUT_MS,
+            RECEIVE_BUFFER,
             CHECKPOINT_MS,
             CLIENT_FETCH_BYTES,
             SELECTOR,
@@ -172,5 +193,8 @@ public final class ReplicationKeys {
             LEADER_THROTTLED_RATE,
             FOLLOWER_THROTTLED_RATE,
             QUOTA_WINDOWS,
-            QUOTA_WINDOW_SECONDS);
+            QUOTA_WINDOW_SECONDS,
+            MOVE_RATE,
+            MOVE_WINDOWS,
+            MOVE_WINDOW_SECONDS);
 }

@@ -14,8 +14,11 @@ public record ResourceKey<T>(ConfigKey<T> key, List<Synonym> synonyms) {
     public record Synonym(ConfigKey<?> key, long factor) {
         /** A value of the broker key in this config's unit; as it is where that has none. */
         String convert(String text) {
-            if (factor == 1 || key.problem(text).isPresent()) {
+            if (key.problem(text).isPresent()) {
                 return Texts.bare(text);
+            }
+            if (factor == 1) {
+                return key.normal(text);
             }
             long value = Long.parseLong(key.normal(text));
             // Negative values mean "without limit", in any unit.

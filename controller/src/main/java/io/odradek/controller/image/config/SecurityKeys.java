@@ -33,10 +33,11 @@ public final class SecurityKeys {
                     "How brokers authenticate to each other, where their listener speaks SASL_SSL or SASL_PLAINTEXT.")
             .vital();
     public static final ConfigKey<Long> REAUTHENTICATION_MS = ofLong(
-            "connections.max.reauth.ms",
-            0,
-            0,
-            "After so long a client authenticates again, as clients do by themselves since Kafka 2.2, or is closed; 0: once is enough. For one listener and mechanism, listener.name.NAME.MECHANISM.connections.max.reauth.ms.");
+                    "connections.max.reauth.ms",
+                    0,
+                    0,
+                    "After so long a client authenticates again, as clients do by themselves since Kafka 2.2, or is closed; 0: once is enough. For one listener and mechanism, listener.name.NAME.MECHANISM.connections.max.reauth.ms.")
+            .roundedUpTo(0);
     public static final ConfigKey<String> AUTHORIZER = key(
                     "authorizer.class.name",
                     ConfigType.STRING,

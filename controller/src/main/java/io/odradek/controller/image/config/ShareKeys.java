@@ -27,6 +27,7 @@ public final class ShareKeys {
             5_000,
             15_000,
             "How often a member of a share group sends a heartbeat.");
+    public static final KeyWithBounds ASSIGNMENT_MS = KeyWithBounds.assignmentInterval("share");
     public static final KeyWithBounds LOCK_MS = KeyWithBounds.of(
             PREFIX,
             "record.lock.duration.ms",
@@ -61,13 +62,15 @@ public final class ShareKeys {
                     + " records from its start offset on.");
 
     public static final ConfigKey<String> DEAD_LETTER_PREFIX = ofString(
-            "errors.deadletterqueue.topic.name.prefix",
-            "dlq.",
-            "What the name of a topic for dead letters must begin with; empty for anything.");
+                    "errors.deadletterqueue.topic.name.prefix",
+                    "dlq.",
+                    "What the name of a topic for dead letters must begin with; empty for anything.")
+            .dynamic();
     public static final ConfigKey<Boolean> DEAD_LETTER_CREATION = ofBoolean(
-            "errors.deadletterqueue.auto.create.topics.enable",
-            false,
-            "Whether a topic for dead letters is created when the first one is due.");
+                    "errors.deadletterqueue.auto.create.topics.enable",
+                    false,
+                    "Whether a topic for dead letters is created when the first one is due.")
+            .dynamic();
 
     public static final ConfigKey<Integer> TOPIC_PARTITIONS = ofInt(
             "share.coordinator.state.topic.num.partitions",
@@ -88,6 +91,12 @@ public final class ShareKeys {
             100 << 20,
             1,
             "segment.bytes of __share_group_state when it is created.");
+    public static final ConfigKey<Integer> TOPIC_CODEC = ofInt(
+            "share.coordinator.state.topic.compression.codec",
+            0,
+            0,
+            4,
+            "Compression of __share_group_state: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.");
     public static final ConfigKey<Integer> LOAD_BYTES = ofInt(
             "share.coordinator.load.buffer.size", 5 << 20, 1, "Bytes read at once when a share coordinator is loaded.");
     public static final ConfigKey<Integer> WRITE_TIMEOUT_MS = ofInt(
@@ -102,7 +111,7 @@ public final class ShareKeys {
     }
 
     static final List<ConfigKey<?>> ALL = Stream.concat(
-                    Stream.of(SESSION_MS, HEARTBEAT_MS, LOCK_MS, LOCKS, DELIVERIES)
+                    Stream.of(SESSION_MS, HEARTBEAT_MS, ASSIGNMENT_MS, LOCK_MS, LOCKS, DELIVERIES)
                             .flatMap(KeyWithBounds::all),
                     Stream.<ConfigKey<?>>of(
                             MAX_SIZE,
@@ -115,6 +124,7 @@ public final class ShareKeys {
                             TOPIC_REPLICAS,
                             TOPIC_MIN_ISR,
                             TOPIC_SEGMENT_BYTES,
+                            TOPIC_CODEC,
                             LOAD_BYTES,
                             WRITE_TIMEOUT_MS))
             .toList();

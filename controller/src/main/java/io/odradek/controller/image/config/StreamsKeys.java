@@ -25,6 +25,7 @@ public final class StreamsKeys {
             5_000,
             15_000,
             "How often a member of a streams group sends a heartbeat; more often while it waits for tasks.");
+    public static final KeyWithBounds ASSIGNMENT_MS = KeyWithBounds.assignmentInterval("streams");
     public static final ConfigKey<Integer> MAX_SIZE =
             ofInt(PREFIX + "max.size", Integer.MAX_VALUE, 1, "Most members that a streams group may have.");
     public static final ConfigKey<Integer> INITIAL_DELAY_MS = ofInt(
@@ -53,6 +54,11 @@ public final class StreamsKeys {
             60_000,
             1,
             "How often members tell how far the state of their tasks is.");
+    public static final ConfigKey<Integer> OFFSET_INTERVAL_MIN_MS = ofInt(
+            PREFIX + "min.task.offset.interval.ms",
+            1,
+            1,
+            "The least streams.task.offset.interval.ms that a group may have.");
     public static final ConfigKey<List<String>> TAGS = ConfigKey.key(
             PREFIX + "rack.aware.assignment.tags",
             ConfigType.LIST,
@@ -61,7 +67,7 @@ public final class StreamsKeys {
             "Client tags in which the processes that have a task's state should differ.");
 
     static final List<ConfigKey<?>> ALL = Stream.concat(
-                    Stream.of(SESSION_MS, HEARTBEAT_MS).flatMap(KeyWithBounds::all),
+                    Stream.of(SESSION_MS, HEARTBEAT_MS, ASSIGNMENT_MS).flatMap(KeyWithBounds::all),
                     Stream.<ConfigKey<?>>of(
                             MAX_SIZE,
                             INITIAL_DELAY_MS,
@@ -71,6 +77,7 @@ public final class StreamsKeys {
                             WARMUPS_MAX,
                             RECOVERY_LAG,
                             OFFSET_INTERVAL_MS,
+                            OFFSET_INTERVAL_MIN_MS,
                             TAGS))
             .toList();
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,15 @@ public final class TopicConfigs {
     /** Every place that gives {@code key} a value for {@code resource}, the telling first. */
     public List<Candidate> candidates(ClusterImage image, ConfigResource resource, ResourceKey<?> key) {
         return places(image, resource, key).toList();
+    }
+
+    /** All declared broker keys, and those with a listener prefix that are set for this broker. */
+    public Map<String, ConfigKey<?>> brokerKeys(ClusterImage image) {
+        Map<String, ConfigKey<?>> keys = new TreeMap<>(BrokerKeys.all());
+        Stream.concat(Stream.of(fixed), dynamicPlaces().stream().map(image::configsOf))
+                .flatMap(place -> place.keySet().stream())
+                .forEach(name -> keys.computeIfAbsent(name, BrokerKeys::find));
+        return keys;
     }
 
     /** Whether {@code delta} may change what a key means for this broker. */

@@ -40,7 +40,8 @@ public final class TopicKeys {
     public static final ResourceKey<Long> DELETE_DELAY_MS =
             same("file.delete.delay.ms", LogKeys.SEGMENT_DELETE_DELAY_MS);
     public static final ResourceKey<Long> RETENTION_MS = add(new ResourceKey<>(
-            LogKeys.RETENTION_MS.named("retention.ms").byDefault("604800000"),
+            ConfigKey.ofLong("retention.ms", 604_800_000, -1, LogKeys.RETENTION_MS.doc())
+                    .dynamic(),
             List.of(
                     new Synonym(LogKeys.RETENTION_MS, 1),
                     new Synonym(LogKeys.RETENTION_MINUTES, 60_000),
@@ -86,8 +87,9 @@ public final class TopicKeys {
             .with(Trait.OWN)));
 
     public static final ResourceKey<Boolean> REMOTE_STORAGE = off("remote.storage.enable");
-    public static final ResourceKey<Long> LOCAL_RETENTION_BYTES = tiered("local.retention.bytes", -2, -2);
-    public static final ResourceKey<Long> LOCAL_RETENTION_MS = tiered("local.retention.ms", -2, -2);
+    public static final ResourceKey<Long> LOCAL_RETENTION_BYTES =
+            same("local.retention.bytes", InertKeys.LOCAL_RETENTION_BYTES);
+    public static final ResourceKey<Long> LOCAL_RETENTION_MS = same("local.retention.ms", InertKeys.LOCAL_RETENTION_MS);
 
     public static final ResourceKey<Long> FLUSH_MESSAGES = same("flush.messages", LogKeys.FLUSH_MESSAGES);
     public static final ResourceKey<Long> FLUSH_MS = add(new ResourceKey<>(
@@ -98,8 +100,8 @@ public final class TopicKeys {
         same("preallocate", LogKeys.PREALLOCATE);
         off("remote.log.copy.disable");
         off("remote.log.delete.on.disable");
-        tiered("remote.copy.lag.bytes", -1, -1);
-        tiered("remote.copy.lag.ms", 0, -1);
+        same("remote.copy.lag.bytes", InertKeys.COPY_LAG_BYTES);
+        same("remote.copy.lag.ms", InertKeys.COPY_LAG_MS);
     }
 
     /** All of them, by name. */
@@ -131,12 +133,7 @@ public final class TopicKeys {
 
     private static ResourceKey<Boolean> off(String name) {
         return add(ResourceKey.alone(
-                ConfigKey.ofBoolean(name, false, "not supported yet.").withoutEffect()));
-    }
-
-    private static ResourceKey<Long> tiered(String name, long byDefault, long min) {
-        return add(ResourceKey.alone(
-                ConfigKey.ofLong(name, byDefault, min, "not supported yet.").withoutEffect()));
+                ConfigKey.ofBoolean(name, false, InertKeys.NO_TIERED_STORAGE).withoutEffect()));
     }
 
     private static <T> ResourceKey<T> add(ResourceKey<T> key) {

@@ -55,8 +55,8 @@ public final class TransactionKeys {
                     ConfigType.BOOLEAN,
                     "true",
                     ValueRule.bool(),
-                    "records of a transaction are never taken before its coordinator has confirmed it.")
-            .withoutEffect();
+                    "Whether a leader verifies with the coordinator that a partition is in the transaction before it appends. Without that, a late request of a producer before KIP-890 can leave a hanging transaction.")
+            .dynamic();
 
     static final List<ConfigKey<?>> ALL = List.of(
             TOPIC_PARTITIONS,

@@ -143,6 +143,25 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
                 writer);
     }
 
+    /** Also takes whole numbers from {@code lowest} up to {@code floor}, and reads them as {@code floor}. */
+    ValueRule<T> roundingUp(long lowest, long floor) {
+        ValueRule<Long> below = integer64(lowest, floor);
+        String which = lowest < 0 ? "less" : lowest == floor - 1 ? "" + lowest : lowest + " to " + (floor - 1);
+        return new ValueRule<>(
+                "%s (%s counts as %d)".formatted(range, which, floor),
+                text -> reader.apply(below.accepts(text) ? Long.toString(floor) : text),
+                writer);
+    }
+
+    private boolean accepts(String text) {
+        try {
+            var _ = reader.apply(text);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     /** Another meaning of the same texts; it is written by its {@code toString}. */
     <R> ValueRule<R> then(Function<? super T, ? extends R> next) {
         return new ValueRule<>(range, text -> next.apply(reader.apply(text)), String::valueOf);

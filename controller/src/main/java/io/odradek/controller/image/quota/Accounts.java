@@ -26,7 +26,7 @@ public final class Accounts {
 
     /** What may be taken at once by who took nothing lately. */
     public long atOnce(Limits.Limit limit) {
-        return (long) (limit.perSecond() * (windows - 1) * windowNanos / 1e9);
+        return (long) (limit.perSecond() * Math.max(1, windows - 1) * windowNanos / 1e9);
     }
 
     /** Takes {@code amount}, and returns how long to wait for the next, in nanoseconds. */

@@ -2,6 +2,7 @@ package io.odradek.controller.image.config;
 
 import io.odradek.controller.image.config.ConfigKey.Trait;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,7 +14,8 @@ final class ConfigReference {
             # Configuration
 
             Every key there is: Apache Kafka's names and meanings, and a few of Odradek's own. This page is made of
-            the declarations (`controller/…/image/config`); `ConfigReferenceTest` tells how.
+            the declarations (`controller/…/image/config`); `ConfigReferenceTest` tells how. The last two sections list the
+            [ignored keys](#ignored-keys-of-apache-kafka) and the [differences from Apache Kafka](#differences-from-apache-kafka).
 
             * **Files.** `server.properties` has the keys of a node. Blanks around a value, and letter case where it
               names one of several words, do not matter. A key that means nothing here is named in one warning. A value
@@ -40,7 +42,24 @@ final class ConfigReference {
         page.append(
                 "\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
         page.append(ofResources(ClientMetricsKeys.all().values()));
-        return page.toString();
+        return page.append(ignored()).append('\n').toString();
+    }
+
+    private static String ignored() {
+        Map<String, String> keysByReason = new LinkedHashMap<>();
+        IgnoredKeys.reasons()
+                .forEach((key, reason) -> keysByReason.merge(reason, "`" + key + "`", (a, b) -> a + ", " + b));
+        StringBuilder table = new StringBuilder("""
+
+                ## Ignored keys of Apache Kafka
+
+                In `server.properties` these cause a warning; `kafka-configs.sh` refuses them.
+
+                | keys | reason |
+                |---|---|
+                """);
+        keysByReason.forEach((reason, keys) -> table.append("| %s | %s |\n".formatted(keys, reason)));
+        return table.toString();
     }
 
     private static String ofResources(Collection<ResourceKey<?>> keys) {

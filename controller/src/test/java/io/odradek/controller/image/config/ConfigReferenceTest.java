@@ -50,7 +50,11 @@ final class ConfigReferenceTest {
 
     @Test
     void thePageHasEveryKeyAsItIsDeclared() throws IOException {
-        isOrBecomes("docs/configuration.md", ConfigReference.page());
+        // The last section is not generated: ConfigDefinitionsIT checks it against Apache Kafka's jars.
+        String page = Files.readString(ROOT.resolve("docs/configuration.md"));
+        isOrBecomes(
+                "docs/configuration.md",
+                ConfigReference.page() + page.substring(page.indexOf("## Differences from Apache Kafka")));
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
+import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
 import io.odradek.broker.coordinator.group.shared.AssignmentPace;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupType;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
 import io.odradek.wire.coordinator.ConsumerGroupMetadataValue;
 import io.odradek.wire.coordinator.ConsumerGroupTargetAssignmentMetadataValue;
@@ -115,8 +117,10 @@ public final class ConsumerGroup implements Group {
         return metadataHash;
     }
 
-    boolean mayBeAssigned(long wallMs) {
-        return AssignmentPace.allows(size(), assignmentTimestampMs, wallMs);
+    boolean mayBeAssigned(AssignmentInterval interval, ClusterImage image, long wallMs) {
+        return assignmentEpoch < epoch()
+                && interval.hasElapsed(image, groupId(), assignmentTimestampMs, wallMs)
+                && AssignmentPace.allows(size(), assignmentTimestampMs, wallMs);
     }
 
     int assignmentEpoch() {

@@ -60,7 +60,7 @@ public final class ConsumerProtocol {
         this.timers = new MemberTimers(timers, group -> own.sessionTimeout().of(image, group), this::expire);
         this.targets = new Targets(own.assignors());
         MemberIds ids = new MemberIds(random);
-        Rebalancer rebalancer = new Rebalancer(targets, regexes, this.timers);
+        Rebalancer rebalancer = new Rebalancer(targets, regexes, this.timers, own.assignmentInterval());
         Downgrade downgrade = new Downgrade(settings, classic, this.timers);
         this.departures = new Departures(groups, rebalancer, this.timers, downgrade);
         Joins joins = new Joins(this.timers, own.maxSize());

@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
+import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
 import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.MetadataHash;
 import io.odradek.broker.coordinator.runtime.Effects;
@@ -20,8 +21,10 @@ final class Rebalancer {
     private final Targets targets;
     private final Regexes regexes;
     private final MemberTimers timers;
+    private final AssignmentInterval interval;
 
-    Rebalancer(Targets targets, Regexes regexes, MemberTimers timers) {
+    Rebalancer(Targets targets, Regexes regexes, MemberTimers timers, AssignmentInterval interval) {
+        this.interval = interval;
         this.targets = targets;
         this.regexes = regexes;
         this.timers = timers;
@@ -52,7 +55,7 @@ final class Rebalancer {
         String later = regroup ? expressionToResolveLater(group, member) : "";
         refresh(group, regroup, later, image, now, out);
         // A classic member has no later heartbeat to get its partitions with.
-        if (member.isClassic() || group.mayBeAssigned(now.wallMs())) {
+        if (member.isClassic() || group.mayBeAssigned(interval, image, now.wallMs())) {
             targets.update(group, image, now, out);
         }
         PartitionSet before = member.current().assigned();

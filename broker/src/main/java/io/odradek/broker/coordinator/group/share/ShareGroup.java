@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.share;
 
+import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
 import io.odradek.broker.coordinator.group.shared.AssignmentPace;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
@@ -130,8 +131,10 @@ public final class ShareGroup implements Group {
         return metadataHash;
     }
 
-    boolean isAssignmentDue(long wallMs) {
-        return assignmentEpoch < epoch() && AssignmentPace.allows(size(), assignedMs, wallMs);
+    boolean isAssignmentDue(AssignmentInterval interval, ClusterImage image, long wallMs) {
+        return assignmentEpoch < epoch()
+                && AssignmentPace.allows(size(), assignedMs, wallMs)
+                && interval.hasElapsed(image, groupId(), assignedMs, wallMs);
     }
 
     int assignmentEpoch() {

@@ -171,7 +171,7 @@ final class ShareHeartbeats {
             ShareTopics.add(group, group.subscriptions(), image, out);
             out.append(epoch(group.groupId(), group.epoch() + 1, metadataHash(group, image)));
         }
-        if (group.isAssignmentDue(now.wallMs())) {
+        if (group.isAssignmentDue(settings.assignmentInterval(), image, now.wallMs())) {
             SimpleAssignor.assign(group, image).forEach((id, partitions) -> {
                 if (!partitions.equals(member(group, id).target().topicPartitions())) {
                     out.append(CoordinatorRecord.of(

@@ -35,7 +35,8 @@ public record GroupSettings(
             int maxSize,
             List<String> assignors,
             Migration migration,
-            int regexRefreshIntervalMs) {
+            int regexRefreshIntervalMs,
+            AssignmentInterval assignmentInterval) {
 
         /** Groups may have any times of their own. */
         public Consumer(
@@ -51,7 +52,8 @@ public record GroupSettings(
                     maxSize,
                     assignors,
                     migration,
-                    regexRefreshIntervalMs);
+                    regexRefreshIntervalMs,
+                    new AssignmentInterval(GroupOwnKeys.ASSIGNMENT_MS));
         }
 
         public static final Consumer DEFAULTS = new Consumer(

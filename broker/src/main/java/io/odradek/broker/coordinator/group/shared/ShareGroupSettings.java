@@ -8,7 +8,11 @@ import io.odradek.controller.image.config.ShareKeys;
  *
  * @param maxSize {@code group.share.max.size}
  */
-public record ShareGroupSettings(GroupNumber sessionTimeoutMs, GroupNumber heartbeatIntervalMs, int maxSize) {
+public record ShareGroupSettings(
+        GroupNumber sessionTimeoutMs,
+        GroupNumber heartbeatIntervalMs,
+        int maxSize,
+        AssignmentInterval assignmentInterval) {
     public static final ShareGroupSettings DEFAULTS = new ShareGroupSettings(
             new GroupNumber(
                     GroupOwnKeys.SHARE_SESSION_MS.key(),
@@ -16,5 +20,6 @@ public record ShareGroupSettings(GroupNumber sessionTimeoutMs, GroupNumber heart
             new GroupNumber(
                     GroupOwnKeys.SHARE_HEARTBEAT_MS.key(),
                     ShareKeys.HEARTBEAT_MS.usual().byDefault()),
-            ShareKeys.MAX_SIZE.byDefault());
+            ShareKeys.MAX_SIZE.byDefault(),
+            new AssignmentInterval(GroupOwnKeys.SHARE_ASSIGNMENT_MS));
 }

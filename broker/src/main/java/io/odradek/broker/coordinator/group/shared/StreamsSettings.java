@@ -13,7 +13,8 @@ public record StreamsSettings(
         GroupNumber warmups,
         long recoveryLag,
         List<String> tags,
-        int maxSize) {
+        int maxSize,
+        AssignmentInterval assignmentInterval) {
     public static final StreamsSettings DEFAULTS = new StreamsSettings(
             new GroupNumber(GroupOwnKeys.STREAMS_SESSION_MS.key(), 45_000),
             new GroupNumber(GroupOwnKeys.STREAMS_HEARTBEAT_MS.key(), 5_000),
@@ -23,5 +24,6 @@ public record StreamsSettings(
             new GroupNumber(GroupOwnKeys.STREAMS_WARMUPS, 0, 2, 20),
             10_000,
             List.of(),
-            Integer.MAX_VALUE);
+            Integer.MAX_VALUE,
+            new AssignmentInterval(GroupOwnKeys.STREAMS_ASSIGNMENT_MS));
 }

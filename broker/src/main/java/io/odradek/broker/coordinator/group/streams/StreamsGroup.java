@@ -120,6 +120,10 @@ public final class StreamsGroup implements Group {
         return metadata;
     }
 
+    long targetMadeMs() {
+        return targetMadeMs;
+    }
+
     int targetEpoch() {
         return targetEpoch;
     }

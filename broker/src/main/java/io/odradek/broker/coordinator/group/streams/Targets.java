@@ -51,7 +51,9 @@ final class Targets {
         if (group.isEmpty()) {
             timers.cancel(new Delay(group.groupId()));
         }
-        if (group.targetEpoch() < group.epoch() && !isDelayed(group)) {
+        if (group.targetEpoch() < group.epoch()
+                && !isDelayed(group)
+                && (group.isEmpty() || intervalHasElapsed(group, at))) {
             assign(group, layout, tuning, at);
         }
     }
@@ -65,6 +67,15 @@ final class Targets {
                     group.groupId(),
                     group.metadata().toBuilder().epoch(group.epoch() + 1).build()));
         }
+    }
+
+    private boolean intervalHasElapsed(StreamsGroup group, Moment at) {
+        return settings.assignmentInterval()
+                .hasElapsed(
+                        at.image(),
+                        group.groupId(),
+                        group.targetMadeMs(),
+                        at.now().wallMs());
     }
 
     /** Whether a task can move now that the member has been warming up. */

@@ -1,0 +1,31 @@
+package io.odradek.broker.coordinator.group.shared;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.TopicConfigs;
+import java.util.Map;
+
+/** The configured minimum time between two target assignments of a group: its own, or else the broker's. Both are dynamic. */
+public record AssignmentInterval(GroupOwnKeys.Bounded keys, TopicConfigs configs) {
+    /** For a broker without static configuration. */
+    AssignmentInterval(GroupOwnKeys.Bounded keys) {
+        this(keys, TopicConfigs.ofController(Map.of()));
+    }
+
+    /**
+     * Times are from the wall clock, which may have been set back.
+     *
+     * @param assignedMs 0 if the group has had no assignment
+     */
+    public boolean hasElapsed(ClusterImage image, String groupId, long assignedMs, long nowMs) {
+        int configured = configs.candidates(image, ConfigResource.group(groupId), keys.key()).stream()
+                .filter(TopicConfigs.Candidate::usable)
+                .findFirst()
+                .map(value -> keys.key().key().parse(value.text()))
+                .orElseThrow();
+        int intervalMs = Math.min(
+                Math.max(configured, configs.ofThisBroker(image, keys.min())), configs.ofThisBroker(image, keys.max()));
+        return assignedMs == 0 || nowMs < assignedMs || nowMs - assignedMs >= intervalMs;
+    }
+}

@@ -1,0 +1,122 @@
+package io.odradek.it.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.odradek.controller.image.config.BrokerKeys;
+import io.odradek.controller.image.config.ClientMetricsKeys;
+import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.IgnoredKeys;
+import io.odradek.controller.image.config.ResourceKey;
+import io.odradek.controller.image.config.TopicKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigDef;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Every key of Apache Kafka is declared as it is there, or {@code docs/configuration.md} says why not. Starts no node. */
+final class ConfigDefinitionsIT {
+    @AutoClose
+    private final ApacheDefinitions apache;
+
+    /** Details, by "key: aspect". */
+    private final Map<String, String> differences = new TreeMap<>();
+
+    ConfigDefinitionsIT() throws IOException {
+        apache = new ApacheDefinitions(Path.of(System.getProperty("it.kafkaTools")));
+    }
+
+    @Test
+    void everyNodeKeyIsEitherDeclaredOrIgnoredWithAReason() throws Exception {
+        Set<String> undeclared = new TreeSet<>(apache.node().keySet());
+        undeclared.removeAll(BrokerKeys.all().keySet());
+        Set<String> ignored = IgnoredKeys.reasons().keySet();
+        assertEquals(Set.of(), without(undeclared, ignored), "declare these, or add them to ignored-keys.txt");
+        assertEquals(Set.of(), without(ignored, undeclared), "remove these from ignored-keys.txt");
+        IgnoredKeys.reasons().forEach((key, reason) -> assertFalse(reason.isBlank(), key));
+    }
+
+    @Test
+    void theDifferencesAreExactlyTheDocumentedOnes() throws Exception {
+        Map<String, String> modes = apache.updateModes();
+        apache.node().forEach((name, theirs) -> {
+            @Nullable ConfigKey<?> ours = BrokerKeys.all().get(name);
+            if (ours != null) {
+                compare(ours, theirs);
+                compare(
+                        name + ": update mode",
+                        ours.readOnly() ? "read-only" : "cluster-wide",
+                        modes.getOrDefault(name, "read-only"));
+            }
+        });
+        compareResource(TopicKeys.all(), apache.topic());
+        compareResource(GroupOwnKeys.all(), apache.group());
+        compareResource(ClientMetricsKeys.all(), apache.clientMetrics());
+
+        Set<String> documented = documented();
+        Set<String> outdated = without(documented, differences.keySet());
+        differences.keySet().removeAll(documented);
+        assertEquals(Map.of(), differences, "unexplained differences");
+        assertEquals(Set.of(), outdated, "documented differences that do not exist");
+    }
+
+    private void compareResource(Map<String, ResourceKey<?>> declared, Map<String, ConfigDef.ConfigKey> definitions)
+            throws ReflectiveOperationException {
+        assertEquals(Set.of(), without(definitions.keySet(), declared.keySet()), "undeclared keys");
+        Map<String, String> synonyms = apache.synonyms();
+        definitions.forEach((name, theirs) -> {
+            ResourceKey<?> ours = Objects.requireNonNull(declared.get(name));
+            compare(ours.key(), theirs);
+            compare(
+                    name + ": broker key",
+                    ours.synonyms().isEmpty()
+                            ? "none"
+                            : ours.synonyms().getFirst().key().name(),
+                    synonyms.getOrDefault(name, "none"));
+        });
+    }
+
+    private void compare(ConfigKey<?> ours, ConfigDef.ConfigKey theirs) {
+        new KeyComparison(ours, theirs)
+                .differences()
+                .forEach((aspect, details) -> differences.put(ours.name() + ": " + aspect, details));
+    }
+
+    private void compare(String what, String ours, String theirs) {
+        if (!ours.equals(theirs)) {
+            differences.put(what, ours + ", Apache " + theirs);
+        }
+    }
+
+    private static Set<String> documented() throws IOException {
+        String page = Files.readString(Path.of("../docs/configuration.md"));
+        Matcher row = Pattern.compile("(?m)^\\| (.+?) \\| `(.+?)` \\| \\S")
+                .matcher(page.substring(page.indexOf("## Differences from Apache Kafka")));
+        Set<String> documented = new TreeSet<>();
+        while (row.find()) {
+            for (String aspect : row.group(1).split(", ", -1)) {
+                for (String key : row.group(2).split("`, `", -1)) {
+                    documented.add(key + ": " + aspect);
+                }
+            }
+        }
+        return documented;
+    }
+
+    private static Set<String> without(Set<String> all, Set<String> some) {
+        Set<String> rest = new TreeSet<>(all);
+        rest.removeAll(some);
+        return rest;
+    }
+}
