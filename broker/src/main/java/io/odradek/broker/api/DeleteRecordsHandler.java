@@ -20,6 +20,7 @@ import io.odradek.wire.message.DeleteRecordsRequest.DeleteRecordsTopic;
 import io.odradek.wire.message.DeleteRecordsResponse;
 import io.odradek.wire.message.DeleteRecordsResponse.DeleteRecordsPartitionResult;
 import io.odradek.wire.message.DeleteRecordsResponse.DeleteRecordsTopicResult;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -61,9 +62,8 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
         int next = 0;
         for (DeleteRecordsTopic topic : request.topics()) {
             Optional<TopicImage> found = image.topic(topic.name());
-            boolean deletable = found.isEmpty()
-                    || configs.effective(image, topic.name(), TopicKeys.CLEANUP_POLICY)
-                            .contains("delete");
+            boolean deletable =
+                    found.isEmpty() || allowsDeletion(configs.effective(image, topic.name(), TopicKeys.CLEANUP_POLICY));
             for (DeleteRecordsPartition partition : topic.partitions()) {
                 int at = next++;
                 int index = partition.partitionIndex();
@@ -99,5 +99,10 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
                                                 partition.partitionIndex(), -1, error.code()))
                                         .toList()))
                         .toList()));
+    }
+
+    /** With an empty policy, DeleteRecords is the only way to remove records. */
+    private static boolean allowsDeletion(List<String> cleanupPolicy) {
+        return cleanupPolicy.isEmpty() || cleanupPolicy.contains("delete");
     }
 }

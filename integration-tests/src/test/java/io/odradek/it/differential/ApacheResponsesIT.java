@@ -129,6 +129,31 @@ final class ApacheResponsesIT {
     }
 
     @Test
+    void recordsCanBeDeletedUnderAnEmptyCleanupPolicy() {
+        change(
+                ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                struct(
+                        "resources",
+                        struct(
+                                "resourceType",
+                                ConfigCalls.TOPIC,
+                                "resourceName",
+                                topic,
+                                "configs",
+                                struct("name", "cleanup.policy", "value", "delete", "configOperation", 3))));
+        expect(
+                call(
+                        ApiKeys.DELETE_RECORDS,
+                        struct(
+                                "timeoutMs",
+                                TopicCalls.TIMEOUT_MS,
+                                "topics",
+                                struct("name", topic, "partitions", struct()))),
+                "topics.partitions.errorCode",
+                Errors.NONE);
+    }
+
+    @Test
     void aTruncatedBatchIsNotRetriable() {
         ByteBuffer batch = Batches.generate(new Dice(1), 1, -1, -1, -1, false).buffer();
         produce(null, MemoryRecords.readableRecords(batch.limit(batch.limit() - 1)), Errors.INVALID_RECORD);
