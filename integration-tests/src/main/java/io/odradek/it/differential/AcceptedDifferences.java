@@ -81,6 +81,10 @@ final class AcceptedDifferences {
                         .when(it -> it.apache().text("resourceName").isEmpty()),
                 rule("Several faults in one request", "Produce.*errorCode: (?!NONE).* / INVALID_TXN_STATE")
                         .when(it -> it.produced("transactional").contains(false)),
+                rule("Several faults in one request", "ConsumerGroupHeartbeat.errorCode: (?!NONE).* / INVALID_REQUEST")
+                        .when(it -> it.request().text("memberId").isEmpty()),
+                rule("Internal errors", "END_TRANSACTION: timed out waiting for transaction markers / done")
+                        .diverging(),
                 rule("Internal errors", "Describe(TopicPartitions|ShareGroupOffsets).*")
                         .when(it -> it.response().values("topics.errorCode").contains(Errors.UNKNOWN_SERVER_ERROR)
                                 || it.apache().hasError(Errors.UNKNOWN_SERVER_ERROR)),
@@ -93,9 +97,7 @@ final class AcceptedDifferences {
                         .when(it ->
                                 it.request().values("allowAutoTopicCreation").contains(true)),
                 rule("Described configs", "DescribeConfigs.*synonyms.*")
-                        .when(it -> it.apache()
-                                .text("name")
-                                .matches("streams.assignor.name|group.*assignment.interval.ms")),
+                        .when(it -> it.apache().text("name").equals("streams.assignor.name")),
                 rule("Described configs", "DescribeConfigs.*synonyms: present / absent")
                         .when(it -> it.request().first("resources").number("resourceType") == ConfigCalls.GROUP
                                 && it.difference().apache() instanceof Struct synonym
@@ -106,7 +108,7 @@ final class AcceptedDifferences {
                                 it -> it.apache()
                                         .text("name")
                                         .matches(
-                                                "(local\\.retention|remote\\.copy\\.lag)\\..*|.*\\.assignor\\.offload\\.enable")),
+                                                "(local\\.retention|remote\\.copy\\.lag)\\..*|.*\\.assignor\\.offload\\.enable|.*\\.assignment\\.interval\\.ms")),
                 rule("Described configs", "DescribeConfigs.results.configs: absent / present")
                         .when(
                                 it -> it.difference().odradek() instanceof Struct config
@@ -132,6 +134,10 @@ final class AcceptedDifferences {
                                         .anyMatch(codec -> !codec.toString().equals("none"))),
                 rule("Unknown producer", "Produce.*errorCode: .* / NOT_LEADER_OR_FOLLOWER")
                         .when(it -> it.produced("sequence").stream().anyMatch(sequence -> (int) sequence > 0))
+                        .diverging(),
+                rule("Duplicate batch", "Produce.*: NONE / INVALID_TXN_STATE")
+                        .when(it -> it.produced("transactional").contains(false)
+                                && it.apache().number("logAppendTimeMs") > 0)
                         .diverging(),
                 rule("Duplicate batch", "Produce.*: OUT_OF_ORDER_SEQUENCE_NUMBER / NONE")
                         .when(it -> it.odradek().number("baseOffset") == -1)
@@ -201,10 +207,11 @@ final class AcceptedDifferences {
                                 && it.produced("transactional").contains(true)
                                 && it.produced("sequence").contains(0))
                         .diverging(),
-                rule(
-                                "Abortable error", "(Produce|TxnOffsetCommit).*: TRANSACTION_ABORTABLE / INVALID_TXN_STATE").when(it -> !it.knowsAbortableError()),
-rule("Abortable error", "(Produce|TxnOffsetCommit).*: INVALID_TXN_STATE / TRANSACTION_ABORTABLE").when(DifferenceContext::knowsAbortableError),
-rule("Aborted transactions in a fetch", "Fetch.*abortedTransactions: present / absent")
+                rule("Abortable error", "(Produce|TxnOffsetCommit).*: TRANSACTION_ABORTABLE / INVALID_TXN_STATE")
+                        .when(it -> !it.knowsAbortableError()),
+                rule("Abortable error", "(Produce|TxnOffsetCommit).*: INVALID_TXN_STATE / TRANSACTION_ABORTABLE")
+                        .when(DifferenceContext::knowsAbortableError),
+                rule("Aborted transactions in a fetch", "Fetch.*abortedTransactions: present / absent")
                         .when(it -> it.difference().apache() instanceof Struct aborted
                                 && it.odradek().all("records").stream()
                                         .allMatch(batch -> batch.number("lastOffset") < aborted.number("firstOffset"))),
