@@ -427,6 +427,7 @@ final class LogRecovery {
 
     private void deleteAfter(long base) throws IOException {
         for (Long later : bases.tailSet(base, false).descendingSet()) {
+            Quarantine.moveSegment(disk, SegmentFiles.of(directory, later, SegmentFiles.LOG), nowMs);
             Segment.deleteFiles(disk, directory, later);
             disk.syncDirectory(directory);
         }

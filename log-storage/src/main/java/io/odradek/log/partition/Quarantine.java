@@ -58,6 +58,16 @@ public final class Quarantine {
         });
     }
 
+    /** Moves a segment file there, if the disk has space for a directory. The caller fsyncs the log's directory. */
+    static void moveSegment(Disk disk, Path segment, long nowMs) throws IOException {
+        var _ = FullDisk.allows(() -> {
+            Path target = createFor(disk, parent(segment), nowMs);
+            disk.rename(segment, target.resolve(segment.getFileName()));
+            disk.syncDirectory(target);
+            LOG.warn("Quarantined {} in {}", segment, target);
+        });
+    }
+
     /** Deletes what is older than {@code cutoffMs}, and then the oldest while the disk has less than {@code freeBytesMin}. */
     public static void purge(Disk disk, Path logDirectory, long cutoffMs, long freeBytesMin) throws IOException {
         var byTime = new TreeMap<Long, Path>();

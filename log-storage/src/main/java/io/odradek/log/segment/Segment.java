@@ -51,6 +51,9 @@ public final class Segment {
     /** Whether {@link #firstTimestamp} was looked at; there may be none. */
     private boolean firstIsKnown;
 
+    /** No batch so far has readable records, so the next one that does is the first. */
+    private boolean firstIsToCome;
+
     private int bytesSinceIndexEntry;
 
     private Segment(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, boolean existing)
@@ -319,12 +322,13 @@ public final class Segment {
 
     /** The largest timestamp of the first batch that has records, or -1. */
     public long firstTimestamp() throws IOException {
-        if (!firstIsKnown && size > 0) {
+        if (!firstIsKnown && !firstIsToCome && size > 0) {
             HeaderScan scan = headersFrom(0);
             while (!firstIsKnown && scan.next()) {
                 firstIsKnown = scan.header().recordCount() > 0;
                 firstTimestamp = firstIsKnown ? scan.header().maxTimestamp() : firstTimestamp;
             }
+            firstIsToCome = !firstIsKnown;
         }
         return firstTimestamp;
     }
@@ -431,9 +435,10 @@ public final class Segment {
     private void remember(RecordBatchView batch) {
         // Compaction leaves headers without records: nothing there has a time.
         long timestamp = batch.recordCount() == 0 ? BatchFormat.NO_TIMESTAMP : batch.maxTimestamp();
-        if (size == 0) {
+        if (size == 0 || firstIsToCome) {
             firstTimestamp = timestamp;
             firstIsKnown = batch.recordCount() > 0;
+            firstIsToCome = !firstIsKnown;
         }
         if (timestamp > maxTimestamp) {
             maxTimestamp = timestamp;
@@ -577,6 +582,7 @@ public final class Segment {
         offsetOfMaxTimestamp = baseOffset;
         firstTimestamp = BatchFormat.NO_TIMESTAMP;
         firstIsKnown = false;
+        firstIsToCome = false;
         loadMaxTimestamp();
         int start = kept == 0 ? 0 : offsets.position(kept - 1);
         size = start;

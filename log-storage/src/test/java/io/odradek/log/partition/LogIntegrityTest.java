@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WholeFile;
 import io.odradek.log.segment.Segment;
@@ -76,6 +78,31 @@ final class LogIntegrityTest {
         assertTrue(
                 integrity.findings().getFirst().startsWith("offsets %d to %d are missing".formatted(from, to - 1)),
                 integrity.findings()::toString);
+    }
+
+    @Test
+    void segmentsAfterAGapAreQuarantined() throws IOException {
+        List<Long> bases = bases();
+        Path last = SegmentFiles.of(DIRECTORY, bases.getLast(), SegmentFiles.LOG);
+        ByteBuffer records = read(last);
+        Segment.deleteFiles(disk, DIRECTORY, bases.get(bases.size() - 2));
+        assertEquals(LogCondition.SUSPECT, open(OpenInfo.UNKNOWN).integrity().condition());
+        assertEquals(records, read(Path.of("/.quarantine/0/t-0").resolve(last.getFileName())));
+    }
+
+    @Test
+    void anAppendReadsNothingThoughTheSegmentBeginsWithZeros() throws IOException {
+        Path other = Path.of("/u-0");
+        LogConfig config = CONFIG.withSegmentBytes(1 << 20);
+        LogConformance.fill(PartitionLog.create(disk, other, new UUID(1, 3), config, OpenInfo.UNKNOWN, 0), END / 2, 3)
+                .close(true);
+        try (DiskFile file = disk.open(SegmentFiles.of(other, 0, SegmentFiles.LOG), Disk.Mode.READ_WRITE)) {
+            file.write(ByteBuffer.allocate(64), 0);
+        }
+        PartitionLog log = LogConformance.fill(PartitionLog.open(disk, other, config, CLEAN, 0), 1, 3);
+        long reads = disk.operations(SimDisk.Operation.READ);
+        LogConformance.fill(log, 3, 3);
+        assertEquals(reads, disk.operations(SimDisk.Operation.READ));
     }
 
     @Test

@@ -318,7 +318,8 @@ public final class LogStore {
     }
 
     private void remove(LogDirectory directory, Partition at, UUID topicId) {
-        @Nullable Path doomed = partitions.doom(directory, at, topicId);
+        // The checkpoint may have failed with the disk; the next start then finds a stray log.
+        @Nullable Path doomed = directory.isOnline() ? partitions.doom(directory, at, topicId) : null;
         control.execute(() -> turns.finished(at));
         if (doomed != null) {
             deletions.execute(() -> partitions.remove(directory, doomed));
