@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
+import io.odradek.broker.support.KafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.RecordBatchView;
@@ -24,6 +25,8 @@ import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
 import io.odradek.wire.message.ConsumerGroupHeartbeatResponse;
 import io.odradek.wire.message.JoinGroupRequest;
 import io.odradek.wire.message.JoinGroupResponse;
+import io.odradek.wire.message.MetadataRequest;
+import io.odradek.wire.message.MetadataResponse;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
 import io.odradek.wire.message.ShareGroupHeartbeatResponse;
 import io.odradek.wire.message.StreamsGroupDescribeRequest;
@@ -37,7 +40,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -241,7 +243,7 @@ final class NodeSettingsTest {
         node.set(BROKER, key, "0");
         try {
             assertThrows(IOException.class, () -> node.produce("limited", null, new BatchBuilder()));
-            assertEquals("0", describe(key));
+            assertEquals("0", node.describe(key));
         } finally {
             node.set(BROKER, key, null);
         }
@@ -265,17 +267,46 @@ final class NodeSettingsTest {
     @Test
     void aTuningKeyIsStoredAndAPluginIsRefusedWithTheReason() throws Exception {
         node.set(BROKER, "background.threads", "12");
-        assertEquals("12", describe("background.threads"));
+        assertEquals("12", node.describe("background.threads"));
         var refusal = assertThrows(ExecutionException.class, () -> node.set(BROKER, "metric.reporters", "a.B"));
         assertInstanceOf(InvalidRequestException.class, refusal.getCause());
         assertTrue(refusal.toString().contains("reporter classes are not loaded"), refusal.toString());
     }
 
-    private String describe(String key) throws Exception {
-        return Objects.requireNonNull(
-                        node.admin.describeConfigs(List.of(BROKER)).all().get().get(BROKER))
-                .get(key)
-                .value();
+    @Test
+    void aTopicIsAutoCreatedWithTheBrokersOwnPartitionCount(@TempDir Path other) throws Exception {
+        TestNode.format(other, TestNode.CLUSTER_ID, 2);
+        Map<String, String> properties = TestNode.properties(other, 0);
+        try (var controller = new RunningNode(directory.resolve("controller"))) {
+            properties.putAll(Map.of(
+                    "node.id",
+                    "2",
+                    "process.roles",
+                    "broker",
+                    "listeners",
+                    "PLAINTEXT://127.0.0.1:0",
+                    "num.partitions",
+                    "3",
+                    "controller.quorum.voters",
+                    controller.describe("controller.quorum.voters")));
+            var request = MetadataRequest.builder()
+                    .topics(List.of(MetadataRequest.MetadataRequestTopic.builder()
+                            .name("auto")
+                            .build()))
+                    .allowAutoTopicCreation(true)
+                    .build();
+            try (Node broker = TestNode.start(properties);
+                    var client = new KafkaClient(broker.kafkaPort("PLAINTEXT"))) {
+                await(
+                        "three partitions",
+                        () -> client.call(request, 9, MetadataResponse.class)
+                                        .topics()
+                                        .getFirst()
+                                        .partitions()
+                                        .size()
+                                == 3);
+            }
+        }
     }
 
     @Test

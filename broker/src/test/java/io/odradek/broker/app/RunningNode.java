@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -78,6 +79,13 @@ final class RunningNode implements AutoCloseable {
 
     Map<String, Object> client() {
         return new HashMap<>(Map.of("bootstrap.servers", "127.0.0.1:" + port(), "client.id", "test"));
+    }
+
+    String describe(String key) throws Exception {
+        return Objects.requireNonNull(
+                        admin.describeConfigs(List.of(BROKER)).all().get().get(BROKER))
+                .get(key)
+                .value();
     }
 
     /** A null value deletes the key. */
