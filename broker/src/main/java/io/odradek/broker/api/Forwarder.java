@@ -58,6 +58,7 @@ public final class Forwarder {
                 .setPrincipal(context.principal())
                 .setClientHost(context.clientHost())
                 .setClientId(context.clientId())
+                .setInternal(context.isInternal())
                 .setRequestId(ids.next())
                 .build();
         var _ = transport.forward(forward, timeoutMs).whenComplete((answer, failure) -> {

@@ -78,7 +78,7 @@ public final class InternalTopics {
                 .topics(List.of(topic))
                 .timeoutMs(TIMEOUT_MS)
                 .build();
-        forwarder.forward(context, request, VERSION, TIMEOUT_MS, outcome -> {
+        forwarder.forward(context.asInternal(), request, VERSION, TIMEOUT_MS, outcome -> {
             underWay.remove(plan.name());
             report(plan, failure(outcome));
         });

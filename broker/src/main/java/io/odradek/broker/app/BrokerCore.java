@@ -33,6 +33,7 @@ import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.queue.Queues;
+import io.odradek.broker.quota.BrokerClientIds;
 import io.odradek.broker.replica.EndOffsets;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.broker.replica.PartitionShards;
@@ -80,6 +81,7 @@ public final class BrokerCore {
     private final Identity identity;
     private final Ground ground;
     private final UUID incarnationId;
+    private final PeerTransport peers;
     private final MetadataView view = new MetadataView();
     private final MetadataFollower follower;
     private final TopicConfigs configs;
@@ -130,7 +132,8 @@ public final class BrokerCore {
         this.plan = plan;
         this.identity = identity;
         this.ground = ground;
-        this.incarnationId = KafkaUuid.random(ground.random());
+        this.incarnationId = BrokerClientIds.incarnation(KafkaUuid.random(ground.random()));
+        this.peers = ground.peers().withClientId(BrokerClientIds.of(plan.nodeId(), incarnationId));
         this.follower = new MetadataFollower(
                 ground.control(),
                 ground.transport(),
@@ -151,7 +154,7 @@ public final class BrokerCore {
                 replicas,
                 disk,
                 new DiskProbe(ground.disk(), ground.control(), ground.probeIo()),
-                new PeerProbe(ground.control(), ground.peers(), view, plan.interBrokerListener()),
+                new PeerProbe(ground.control(), peers, view, plan.interBrokerListener()),
                 config.get(NodeKeys.SLOW_FSYNC_MS));
         this.shares = new HostedCoordinators<>(
                 new CoordinatorKind<>(
@@ -198,7 +201,7 @@ public final class BrokerCore {
                 ground.control(),
                 ground.io(),
                 ground.transport(),
-                ground.peers(),
+                peers,
                 why -> ground.fatal().accept(new IllegalStateException(why)));
         return ReplicaService.start(
                 under,
@@ -254,7 +257,8 @@ public final class BrokerCore {
 
     private Queues openQueues(Handlers.Controllers controllers) {
         String self = "broker-" + plan.nodeId();
-        var own = new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), ground.control());
+        var own = new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), ground.control())
+                .asInternal();
         var topics = new TopicsOfQueues(
                 own, view, controllers.internalTopics(), Handlers.shares(config), controllers.wantedTopics());
         return new Queues(replicas, view, ShareConfig.queues(config, configs), topics, ground.io());

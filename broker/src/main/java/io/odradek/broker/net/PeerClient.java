@@ -65,6 +65,11 @@ public final class PeerClient implements PeerTransport {
     }
 
     @Override
+    public PeerTransport withClientId(String id) {
+        return new PeerClient(names, shards, id, memory, login, tls, options);
+    }
+
+    @Override
     public PeerLink connect(String host, int port, Shard shard, PeerLink.Events events) {
         if (!(shard instanceof LoopShard loop)) {
             throw new IllegalArgumentException("no event loop: " + shard);

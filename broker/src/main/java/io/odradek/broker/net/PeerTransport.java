@@ -8,4 +8,9 @@ public interface PeerTransport {
 
     /** Starts to connect. Call it on {@code shard}, where the events come too. */
     PeerLink connect(String host, int port, Shard shard, PeerLink.Events events);
+
+    /** A transport whose requests carry {@code clientId}. One without request headers returns itself. */
+    default PeerTransport withClientId(String clientId) {
+        return this;
+    }
 }

@@ -50,6 +50,16 @@ public record RequestContext(
         return !byToken && !principal.equals(ANONYMOUS);
     }
 
+    /** Whether the broker acts for itself, so that no quota applies. Every connection has a host. */
+    public boolean isInternal() {
+        return clientHost.isEmpty();
+    }
+
+    /** For work that a client triggers but that the cluster needs for itself. */
+    public RequestContext asInternal() {
+        return new RequestContext(apiVersion, clientId, "", principal, listener, shard);
+    }
+
     public RequestContext judgedBy(Object acls, TopicRights granted) {
         return new RequestContext(
                 apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, acls, granted);

@@ -6,7 +6,6 @@ import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.net.ResponderInFront;
-import io.odradek.broker.rights.Followers;
 import io.odradek.controller.image.quota.Limits;
 import io.odradek.controller.image.quota.Quota;
 import io.odradek.wire.codec.Request;
@@ -24,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * long to wait, and not listened to until then (KIP-219).
  */
 public final class MeteredHandler<Q extends Request> implements HandlerInFront<Q> {
-    /** From here on brokers alone send AddPartitionsToTxn. */
-    private static final int TRANSACTIONS_OF_BROKERS = 4;
 
     /** A hundredth of a second's work. */
     private static final double PERCENT_NANOS = 1e7;
@@ -53,11 +50,17 @@ public final class MeteredHandler<Q extends Request> implements HandlerInFront<Q
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
         Limits limits = quotas.limits();
-        if (limits.none() || isBrokers(context, request)) {
+        if (limits.none() || quotas.isBroker(context.clientId())) {
             handler.handle(context, request, responder);
             return;
         }
         Meter meter = new Meter(context, limits, request, responder);
+        if ((meter.work != null || meter.bytes != null) && BrokerClientIds.isReserved(context.clientId())) {
+            // A restarted broker whose registration has not arrived here yet reconnects; throttling could mute it for
+            // long.
+            responder.close("its client id is reserved for brokers, and no registered broker has it");
+            return;
+        }
         if (meter.work == null) {
             handler.handle(context, fitting(request, meter.bytes), meter);
             return;
@@ -65,15 +68,6 @@ public final class MeteredHandler<Q extends Request> implements HandlerInFront<Q
         long began = quotas.nanoTime();
         handler.handle(context, fitting(request, meter.bytes), meter);
         var _ = quotas.take(Quota.WORK, meter.work, (quotas.nanoTime() - began) / PERCENT_NANOS);
-    }
-
-    private static boolean isBrokers(RequestContext context, Request request) {
-        return switch (request.apiKey()) {
-            case FETCH -> request instanceof FetchRequest fetch && Followers.replica(fetch) >= 0;
-            case WRITE_TXN_MARKERS, READ_SHARE_GROUP_STATE, WRITE_SHARE_GROUP_STATE -> true;
-            case ADD_PARTITIONS_TO_TXN -> context.apiVersion() >= TRANSACTIONS_OF_BROKERS;
-            default -> false;
-        };
     }
 
     /** No more than the client may have at once: it would wait for the rest for long. */

@@ -2,9 +2,11 @@ package io.odradek.broker.quota;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.controller.image.AccessImage.QuotaEntity;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.quota.Accounts;
 import io.odradek.controller.image.quota.Limits;
 import io.odradek.controller.image.quota.Quota;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
@@ -16,6 +18,10 @@ public final class Quotas {
     private final Accounts accounts;
     private final ThrottleTimes throttled = new ThrottleTimes();
     private volatile @Nullable Compiled compiled;
+
+    private volatile @Nullable Registered registered;
+
+    private record Registered(Map<Integer, BrokerImage> from, BrokerClientIds ids) {}
 
     private record Compiled(PMap<QuotaEntity, PMap<String, Double>> from, Limits limits) {}
 
@@ -48,6 +54,18 @@ public final class Quotas {
             compiled = last;
         }
         return last.limits;
+    }
+
+    /** Whether {@code clientId} is that of a registered broker. */
+    @SuppressWarnings("ReferenceEquality") // The map is replaced when it changes.
+    boolean isBroker(String clientId) {
+        Map<Integer, BrokerImage> brokers = metadata.current().brokers();
+        Registered last = registered;
+        if (last == null || last.from != brokers) {
+            last = new Registered(brokers, new BrokerClientIds(brokers.values()));
+            registered = last;
+        }
+        return last.ids.contains(clientId);
     }
 
     /** What may be taken at once by who took nothing lately. */

@@ -10,8 +10,10 @@ import io.odradek.broker.net.Responder;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.QuotaEntity;
 import io.odradek.controller.image.AccessRecords;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.quota.Accounts;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Response;
@@ -21,11 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class MeteredHandlerTest {
     private static final long SECOND = 1_000_000_000;
     private static final short VERSION = 12;
+    private static final UUID RANDOM = new UUID(0x4000, 7);
     private static final FetchResponse ANSWER = FetchResponse.builder().build();
 
     private final MetadataView metadata = new MetadataView();
@@ -73,14 +77,16 @@ final class MeteredHandlerTest {
         public void noReply() {}
 
         @Override
-        public void close(String why) {}
+        public void close(String why) {
+            heard.add("closed");
+        }
     };
 
     private final Quotas quotas = new Quotas(metadata, new Accounts(11, SECOND), () -> now);
 
     private void set(String key, double value) {
         ClusterImage before = metadata.current();
-        var record = AccessRecords.quota(new QuotaEntity(Map.of("client-id", "app")), key, value);
+        var record = AccessRecords.quota(new QuotaEntity(Map.of("user", "anna")), key, value);
         metadata.publish(ImageDelta.between(before, before.apply(before.offset() + 1, 1, List.of(record))));
     }
 
@@ -88,7 +94,13 @@ final class MeteredHandlerTest {
         var handlers = MeteredHandler.around(new HandlerRegistry(List.of(fetch)), quotas);
         @SuppressWarnings("unchecked") // It is registered under this key.
         var metered = (ApiHandler<FetchRequest>) Objects.requireNonNull(handlers.find(ApiKey.FETCH.id()));
-        var context = new RequestContext(VERSION, client, "10.0.0.1", "User:anna", "OUT", new ManualShard());
+        var context = new RequestContext(
+                VERSION,
+                client,
+                "10.0.0.1",
+                client.equals("other") ? "User:other" : "User:anna",
+                "OUT",
+                new ManualShard());
         metered.handle(
                 context,
                 FetchRequest.builder().replicaId(replica).maxBytes(1_000).build(),
@@ -109,9 +121,41 @@ final class MeteredHandlerTest {
     void othersAndFollowersDoNotWait() {
         set("consumer_byte_rate", 1);
         ask("other", -1);
-        ask("app", 2);
+        ask(register(BrokerClientIds.incarnation(RANDOM)), 2);
         assertEquals(List.of(1_000, 1_000), asked);
         assertEquals(List.of("answer 0", "answer 0"), heard);
+    }
+
+    @Test
+    void aReplicaIdDoesNotExemptAClient() {
+        set("consumer_byte_rate", 1);
+        ask("app", 2);
+        assertEquals(List.of(10), asked);
+    }
+
+    @Test
+    void theClientIdOfEarlierReleasesCountsOnlyUntilTheBrokerIsUpgraded() {
+        set("consumer_byte_rate", 1);
+        var _ = register(RANDOM);
+        ask("broker-2-fetcher", 2);
+        var _ = register(BrokerClientIds.incarnation(RANDOM));
+        ask("broker-2-fetcher", 2);
+        assertEquals(List.of(1_000, 10), asked);
+    }
+
+    @Test
+    void anUnregisteredIncarnationIsNeitherServedNorThrottled() {
+        set("consumer_byte_rate", 1);
+        ask(BrokerClientIds.of(2, BrokerClientIds.incarnation(RANDOM)), 2);
+        assertEquals(List.of("closed"), heard);
+    }
+
+    private String register(UUID incarnation) {
+        ClusterImage before = metadata.current();
+        var broker = new BrokerImage(2, before.offset() + 1, incarnation, List.of(), "", false, false, List.of());
+        metadata.publish(
+                ImageDelta.between(before, before.apply(before.offset() + 1, 1, List.of(ImageRecords.broker(broker)))));
+        return BrokerClientIds.of(2, incarnation);
     }
 
     /** Five seconds of work at a tenth of a thread, less the one saved up. */

@@ -42,6 +42,9 @@ final class MutationQuota {
 
     /** Counts them, and returns for how many milliseconds the client has to wait. */
     int take(ForwardRequest request, int partitions) {
+        if (request.getInternal()) {
+            return 0;
+        }
         Limits limits = new Limits(loop.committed().access().quotas());
         Limits.@Nullable Limit limit = limits.find(Quota.MUTATIONS, request.getPrincipal(), request.getClientId());
         return limit == null

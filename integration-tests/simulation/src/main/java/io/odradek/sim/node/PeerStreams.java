@@ -32,7 +32,16 @@ final class PeerStreams implements PeerTransport {
 
     @Override
     public PeerLink connect(String name, int port, Shard shard, PeerLink.Events events) {
-        Link link = new Link(shard, events);
+        return open("broker-" + host, name, shard, events);
+    }
+
+    @Override
+    public PeerTransport withClientId(String clientId) {
+        return (name, _, shard, events) -> open(clientId, name, shard, events);
+    }
+
+    private PeerLink open(String clientId, String name, Shard shard, PeerLink.Events events) {
+        Link link = new Link(clientId, shard, events);
         link.stream = streams.connect(host, process, SimHost.idOf(name), KafkaPort.SERVICE, false, link);
         return link;
     }
@@ -40,6 +49,7 @@ final class PeerStreams implements PeerTransport {
     private record Sent(ApiKey key, short version, int correlationId) {}
 
     private final class Link implements PeerLink, Streams.Ear {
+        private final String clientId;
         private final Shard shard;
         private final Events events;
         private final ArrayDeque<Sent> unanswered = new ArrayDeque<>();
@@ -47,7 +57,8 @@ final class PeerStreams implements PeerTransport {
         private int nextCorrelationId;
         private boolean ended;
 
-        Link(Shard shard, Events events) {
+        Link(String clientId, Shard shard, Events events) {
+            this.clientId = clientId;
             this.shard = shard;
             this.events = events;
         }
@@ -60,7 +71,7 @@ final class PeerStreams implements PeerTransport {
             }
             int id = nextCorrelationId++;
             unanswered.add(new Sent(request.apiKey(), version, id));
-            out.send(KafkaPort.bytes(OutFrame.request(id, "broker-" + host, bugs.asked(host, request), version)));
+            out.send(KafkaPort.bytes(OutFrame.request(id, clientId, bugs.asked(host, request), version)));
         }
 
         @Override

@@ -1,0 +1,50 @@
+package io.odradek.broker.quota;
+
+import io.odradek.controller.image.BrokerImage;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Recognizes the requests of brokers, also on a listener that they share with unauthenticated clients. A broker's client id is a
+ * hash of its incarnation id, which is random and which no Kafka API reveals. Immutable.
+ */
+public final class BrokerClientIds {
+    private static final String PREFIX = "broker-incarnation-";
+
+    /** The UUID version of an incarnation that sends such an id. Earlier releases draw version 4. */
+    private static final long VERSION = 8;
+
+    private final Set<String> registered;
+
+    BrokerClientIds(Collection<BrokerImage> brokers) {
+        registered = brokers.stream()
+                .filter(broker -> !broker.isAwaitedFromImport())
+                .map(broker -> of(broker.id(), broker.incarnationId()))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Makes an incarnation id of a random UUID. */
+    public static UUID incarnation(UUID random) {
+        return new UUID(
+                (random.getMostSignificantBits() & ~0xf000L) | (VERSION << 12), random.getLeastSignificantBits());
+    }
+
+    /** The client id of a broker. The guessable one of earlier releases counts only while such a broker is registered. */
+    public static String of(int brokerId, UUID incarnation) {
+        return incarnation.version() == VERSION
+                ? PREFIX + brokerId + "-"
+                        + UUID.nameUUIDFromBytes(incarnation.toString().getBytes(StandardCharsets.UTF_8))
+                : "broker-" + brokerId + "-fetcher";
+    }
+
+    static boolean isReserved(String clientId) {
+        return clientId.startsWith(PREFIX);
+    }
+
+    boolean contains(String clientId) {
+        return registered.contains(clientId);
+    }
+}
