@@ -57,6 +57,7 @@ public final class NothingUnboundedGrew implements ClusterChecker {
             Map.entry("SegmentList.entries", Census::segments),
             Map.entry("FlushTask.files", c -> 3L * c.segments()),
             Map.entry("ProducerSnapshots.offsets", c -> c.segments() + 2L),
+            Map.entry("Beside.indexed", Census::segments),
             Map.entry("DirtyState.sealed", Census::segments),
             Map.entry("EpochHistory.entries", c -> c.leaderEpoch() + 2L),
             Map.entry("TermRanges.ranges", c -> c.metadataTerm() + 3L),
