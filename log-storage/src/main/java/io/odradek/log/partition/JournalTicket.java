@@ -79,7 +79,7 @@ public final class JournalTicket {
     }
 
     /** Empty for every other file. */
-    static OptionalLong of(Path file) {
+    public static OptionalLong of(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.length() == DIGITS + SUFFIX.length()
                         && name.endsWith(SUFFIX)

@@ -86,11 +86,19 @@ public final class DumpLogCommand extends Tool {
     @Override
     public Integer call() {
         refuseOtherDecoders();
+        try (var logs = new JournaledSegments(err())) {
+            return dumpAll(logs);
+        } catch (IOException e) {
+            throw new Failure(Launcher.sentence(e), e);
+        }
+    }
+
+    private int dumpAll(JournaledSegments logs) {
         boolean shown = data || offsets || shareGroups;
         Findings findings = new Findings(out(), err());
         SegmentDump segments = new SegmentDump(
-                out(), findings, new SegmentDump.Detail(deep || shown, shown, bare, maxBytes), payloads());
-        IndexDump indexes = new IndexDump(out(), findings, verify, sanity);
+                logs, out(), findings, new SegmentDump.Detail(deep || shown, shown, bare, maxBytes), payloads());
+        IndexDump indexes = new IndexDump(logs, out(), findings, verify, sanity);
         for (String name : names()) {
             out().println("Dumping " + name);
             try {

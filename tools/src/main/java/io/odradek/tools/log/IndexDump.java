@@ -21,12 +21,14 @@ final class IndexDump {
     private static final int POSITION_BYTES = 8;
     private static final int TIME_BYTES = 12;
 
+    private final JournaledSegments segments;
     private final PrintWriter out;
     private final Findings findings;
     private final boolean silent;
     private final boolean sanityOnly;
 
-    IndexDump(PrintWriter out, Findings findings, boolean silent, boolean sanityOnly) {
+    IndexDump(JournaledSegments segments, PrintWriter out, Findings findings, boolean silent, boolean sanityOnly) {
+        this.segments = segments;
         this.out = out;
         this.findings = findings;
         this.silent = silent;
@@ -52,7 +54,7 @@ final class IndexDump {
             out.println(file + " passed sanity check.");
             return;
         }
-        try (SegmentFile log = new SegmentFile(log(file, SegmentFiles.OFFSET_INDEX))) {
+        try (SegmentFile log = segments.open(log(file, SegmentFiles.OFFSET_INDEX))) {
             for (Position entry : entries) {
                 if (!silent) {
                     out.printf("offset: %d position: %d%n", entry.offset(), entry.position());
@@ -89,7 +91,7 @@ final class IndexDump {
             out.println(file + " passed sanity check.");
             return;
         }
-        try (SegmentFile log = new SegmentFile(log(file, SegmentFiles.TIME_INDEX))) {
+        try (SegmentFile log = segments.open(log(file, SegmentFiles.TIME_INDEX))) {
             TimeCheck check = new TimeCheck(log, findings, file);
             for (Time entry : entries) {
                 if (!silent) {

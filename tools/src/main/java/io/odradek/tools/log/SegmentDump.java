@@ -23,12 +23,14 @@ final class SegmentDump {
      */
     record Detail(boolean records, boolean data, boolean bare, int maxBytes) {}
 
+    private final JournaledSegments segments;
     private final PrintWriter out;
     private final Findings findings;
     private final Detail detail;
     private final PayloadText payload;
 
-    SegmentDump(PrintWriter out, Findings findings, Detail detail, PayloadText payload) {
+    SegmentDump(JournaledSegments segments, PrintWriter out, Findings findings, Detail detail, PayloadText payload) {
+        this.segments = segments;
         this.out = out;
         this.findings = findings;
         this.detail = detail;
@@ -37,7 +39,7 @@ final class SegmentDump {
 
     void dump(Path path) throws IOException {
         SegmentFiles.offset(path, SegmentFiles.LOG).ifPresent(offset -> out.println("Log starting offset: " + offset));
-        try (SegmentFile file = new SegmentFile(path)) {
+        try (SegmentFile file = segments.open(path)) {
             long size = file.size();
             long end = Math.min(size, detail.maxBytes);
             long next = dump(path, file, 0, end);

@@ -2,14 +2,11 @@ package io.odradek.tools.log;
 
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.NioDisk;
 import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.SoundScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /** A {@code .log} file, open to be read beside whoever writes it. Confined. */
@@ -20,8 +17,8 @@ final class SegmentFile implements AutoCloseable {
 
     private final DiskFile file;
 
-    SegmentFile(Path path) throws IOException {
-        file = new NioDisk().open(path, Disk.Mode.READ);
+    SegmentFile(DiskFile file) {
+        this.file = file;
     }
 
     long size() throws IOException {
