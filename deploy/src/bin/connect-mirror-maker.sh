@@ -19,6 +19,10 @@ if [ "$release" = old ]; then
     [[ ${jar##*/} = *jakarta* ]] || jars+=:$jar
   done
 fi
+# For raise.max.message.bytes.enabled.
+if [[ $checked = *io.odradek.* ]]; then
+  for jar in "$ODRADEK_HOME"/libs/odradek-{tools,log-storage}-*.jar; do jars+=:$jar; done
+fi
 # The configuration has passwords, so it goes into no file that has a name.
 exec 3<<< "${checked#*$'\n'}"
 # shellcheck disable=SC2086

@@ -82,8 +82,12 @@ public final class MirrorMakerStart extends Tool {
         flows.stream()
                 .filter(flow -> settings.isResumable(flow) && !settings.flows().contains(flow.reverse()))
                 .forEach(flow -> checkTurn(flow, topics));
+        MirrorSettings usable = old ? settings.withoutZstd() : settings;
+        if (!usable.equals(settings)) {
+            err().println("Records are compressed with gzip: brokers and consumers that old may lack zstd.");
+        }
         out().printf("mirror-maker %s %s %s%n", old ? "old" : "new", daemon ? "yes" : "no", String.join(" ", targets));
-        out().println(settings.text());
+        out().println(usable.text());
         return 0;
     }
 

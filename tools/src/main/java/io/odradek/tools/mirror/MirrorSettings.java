@@ -95,6 +95,18 @@ record MirrorSettings(Properties file) {
         return client;
     }
 
+    /** The same settings with gzip in place of zstd, which brokers and consumers before Kafka 2.1 lack. */
+    MirrorSettings withoutZstd() {
+        var changed = new Properties();
+        file.stringPropertyNames()
+                .forEach(key -> changed.setProperty(
+                        key,
+                        key.endsWith(".compression.type") && first(key).equals("zstd")
+                                ? "gzip"
+                                : file.getProperty(key)));
+        return new MirrorSettings(changed);
+    }
+
     /** The file as MirrorMaker gets it: in ASCII, whatever it was saved in. */
     String text() throws IOException {
         var all = new Properties();
@@ -102,6 +114,13 @@ record MirrorSettings(Properties file) {
         // MirrorMaker takes "true " for false.
         file.forEach((key, value) -> all.put(
                 key, key.toString().endsWith("enabled") ? value.toString().strip() : value));
+        for (Flow flow : flows()) {
+            if (of(flow, "raise.max.message.bytes.enabled").equalsIgnoreCase("true")) {
+                String key = flow.target() + ".producer.interceptor.classes";
+                all.setProperty(
+                        key, (first(key).isEmpty() ? "" : first(key) + ",") + SizeLimitInterceptor.class.getName());
+            }
+        }
         var bytes = new ByteArrayOutputStream();
         all.store(bytes, null);
         return bytes.toString(StandardCharsets.ISO_8859_1);

@@ -7,12 +7,23 @@ import io.odradek.tools.cli.PropertyArguments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
 class MirrorSettingsTest {
     private static final String IDENTITY =
             "replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy";
+
+    @Test
+    void oldBrokersGetGzipInPlaceOfZstd() {
+        var file = new Properties();
+        file.putAll(Map.of("A.producer.compression.type", "zstd ", "B.producer.compression.type", "lz4"));
+        assertEquals(
+                Map.of("A.producer.compression.type", "gzip", "B.producer.compression.type", "lz4"),
+                new MirrorSettings(file).withoutZstd().file());
+    }
 
     @Test
     void aCircleOfEqualNamesIsRefused() {
