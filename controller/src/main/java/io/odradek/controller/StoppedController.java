@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Answers import and export from files, with the code that a running controller uses. Stateless. */
 public final class StoppedController implements OfflineController {
@@ -108,6 +109,15 @@ public final class StoppedController implements OfflineController {
             case CLIENT_METRICS -> objection(setting, ClientMetricsKeys.all());
             case BROKER -> ofBroker(setting);
         };
+    }
+
+    @Override
+    public boolean isOwnSetting(String key) {
+        Stream<ConfigKey<?>> ofResources = Stream.of(TopicKeys.all(), GroupOwnKeys.all(), ClientMetricsKeys.all())
+                .flatMap(keys -> Stream.ofNullable(keys.get(key)))
+                .map(ResourceKey::key);
+        return Stream.concat(ofResources, Stream.ofNullable(BrokerKeys.all().get(key)))
+                .anyMatch(found -> found.is(ConfigKey.Trait.OWN) || found.doc().startsWith("Odradek's own"));
     }
 
     private static Optional<String> objection(ConfigRecord setting, Map<String, ResourceKey<?>> keys) {

@@ -10,11 +10,13 @@ import io.odradek.controller.image.config.GroupOwnKeys;
 import io.odradek.controller.image.config.IgnoredKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.wire.offline.OfflineController;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +37,21 @@ final class ConfigDefinitionsIT {
 
     ConfigDefinitionsIT() throws IOException {
         apache = new ApacheDefinitions(Path.of(System.getProperty("it.kafkaTools")));
+    }
+
+    @Test
+    void anExportKnowsEveryKeyThatApacheKafkaLacks() throws Exception {
+        OfflineController controller =
+                ServiceLoader.load(OfflineController.class).findFirst().orElseThrow();
+        Set<String> unmarked =
+                new TreeSet<>(without(BrokerKeys.all().keySet(), apache.node().keySet()));
+        unmarked.addAll(without(TopicKeys.all().keySet(), apache.topic().keySet()));
+        unmarked.addAll(without(GroupOwnKeys.all().keySet(), apache.group().keySet()));
+        unmarked.removeIf(controller::isOwnSetting);
+        // Apache Kafka's authorizer reads the first two, and its earlier releases had the third.
+        unmarked.removeAll(
+                Set.of("super.users", "allow.everyone.if.no.acl.found", "leader.imbalance.per.broker.percentage"));
+        assertEquals(Set.of(), unmarked, "begin their descriptions with \"Odradek's own.\"");
     }
 
     @Test

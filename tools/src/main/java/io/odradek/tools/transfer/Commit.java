@@ -2,12 +2,16 @@ package io.odradek.tools.transfer;
 
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
+import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.DirectoryLock;
 import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.JournalTicket;
 import io.odradek.tools.cli.Failure;
+import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.transfer.plan.ClusterPlan;
 import io.odradek.tools.transfer.plan.Findings;
 import io.odradek.wire.control.inventory.Inventory;
@@ -47,6 +51,7 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
             ".disk-probe",
             ".metadata-history",
             ".page-cache",
+            ".flush-failed",
             ".metadata-log-begun");
 
     /** Coordinators write here as soon as the original runs, be it only to be compared. */
@@ -99,7 +104,10 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
     }
 
     private void requireUnchanged(OldNode old, Inventory taken, boolean acceptLoss) throws IOException {
-        Inventory.Builder now = new Survey(disk, old, new Findings()).logs(node);
+        Inventory.Builder now;
+        try (OverlayDisk original = new OverlayDisk(disk)) {
+            now = new Survey(original, old, new Findings()).logs(node);
+        }
         if (!now.getClusterId().equals(taken.getClusterId())) {
             throw new Failure("%s belong to another cluster now, %s: there is nothing to commit."
                     .formatted(old.directories(), now.getClusterId()));
@@ -119,6 +127,18 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
         }
     }
 
+    /** Whether a log that was not taken over may have records in it. */
+    private boolean needsJournal(Path directory) throws IOException {
+        for (Path entry : disk.list(directory)) {
+            if (ReplicaFolder.replica(String.valueOf(entry.getFileName())) != null
+                    && disk.isDirectory(entry)
+                    && JournalTicket.isIn(disk, entry)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void delete(OldNode old, Inventory taken) throws IOException {
         for (Path directory : old.directories()) {
             if (disk.exists(MetaProperties.fileIn(directory))) {
@@ -130,6 +150,9 @@ record Commit(Disk disk, NewNode node, PrintWriter out) {
             NewDirectories.deleteTree(disk, old.folder(replica));
         }
         for (Path directory : old.directories()) {
+            if (!needsJournal(directory)) {
+                disk.delete(directory.resolve(Journal.NAME));
+            }
             for (String name : BOOKKEEPING) {
                 NewDirectories.deleteTree(disk, directory.resolve(name));
             }

@@ -5,6 +5,7 @@ import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.tools.cli.Failure;
+import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.transfer.logs.LogTransfer;
 import io.odradek.tools.transfer.logs.LogTransfer.Way;
 import io.odradek.tools.transfer.plan.ClusterPlan;
@@ -37,10 +38,12 @@ final class NodeLogs {
     private record Move(StoredReplica replica, LogTransfer log, long watermark) {}
 
     private final LinkedDisk disk;
+    private final OverlayDisk original;
     private final NewNode node;
     private final List<Move> moves = new ArrayList<>();
 
-    NodeLogs(LinkedDisk disk, NewNode node) {
+    NodeLogs(LinkedDisk disk, OverlayDisk original, NewNode node) {
+        this.original = original;
         this.disk = disk;
         this.node = node;
     }
@@ -59,19 +62,24 @@ final class NodeLogs {
             ClusterPlan.Taken taken = plan.of(node.id(), replica).orElse(null);
             if (taken == null) {
                 findings.leftBehind()
-                        .add(old.folder(replica) + ": its topic was deleted, or the partition has left this node");
+                        .add(old.folder(replica)
+                                + (replica.hasDamage()
+                                        ? ": it is damaged"
+                                        : ": its topic was deleted, or the partition has left this node"));
                 continue;
             }
             ReplicaChoice choice = taken.choice();
             long end = Objects.requireNonNull(choice.ends().get(node.id()));
             long copyFrom = copy ? -1 : choice.alike() ? Long.MAX_VALUE : choice.watermark();
-            moves.add(new Move(
-                    replica,
-                    new LogTransfer(
-                            disk,
-                            new LogTransfer.Order(
-                                    old.folder(replica), replica, taken.topicId(), end, copyFrom, node.apache())),
-                    choice.watermark()));
+            var log = new LogTransfer(
+                    disk,
+                    original,
+                    new LogTransfer.Order(old.folder(replica), replica, taken.topicId(), end, copyFrom, node.apache()));
+            if (end == choice.end()) {
+                Partition at = ClusterPlan.name(replica);
+                log.append(plan.shareGroups().recordsFor(at), plan.leaderEpoch(at));
+            }
+            moves.add(new Move(replica, log, choice.watermark()));
         }
     }
 

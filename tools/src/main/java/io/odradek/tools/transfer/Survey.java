@@ -3,14 +3,18 @@ package io.odradek.tools.transfer;
 import io.odradek.log.dir.ApacheDirectory;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.ReplicaFolder;
-import io.odradek.log.io.Disk;
+import io.odradek.log.io.NioDisk;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.PartitionMetadata;
 import io.odradek.tools.cli.Failure;
 import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.transfer.kraft.KraftLog;
 import io.odradek.tools.transfer.logs.LogFolder;
 import io.odradek.tools.transfer.logs.LogSurvey;
+import io.odradek.tools.transfer.logs.RecoveredSurvey;
 import io.odradek.tools.transfer.plan.ClusterPlan;
 import io.odradek.tools.transfer.plan.Findings;
 import io.odradek.tools.transfer.plan.Records;
@@ -29,8 +33,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Takes the inventory of a stopped node. Only reads. */
-record Survey(Disk disk, OldNode old, Findings findings) {
+/** Takes the inventory of a stopped node. Only reads: what recovery changes stays in the overlay. */
+record Survey(OverlayDisk disk, OldNode old, Findings findings) {
 
     static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
 
@@ -42,7 +46,7 @@ record Survey(Disk disk, OldNode old, Findings findings) {
         }
         Map<Partition, Path> seen = new HashMap<>();
         for (int place = 0; place < old.logDirs().size(); place++) {
-            for (StoredReplica replica : replicas(place)) {
+            for (StoredReplica replica : replicas(place, node.apache())) {
                 Path other = seen.put(ClusterPlan.name(replica), old.folder(replica));
                 if (other != null) {
                     throw new Failure("%s and %s are the same partition: move the one away that does not count."
@@ -79,13 +83,18 @@ record Survey(Disk disk, OldNode old, Findings findings) {
                     "%s is Apache Kafka's already: --from names Odradek's server.properties, --config Apache's."
                             .formatted(directory));
         }
+        if (!node.apache() && disk.exists(directory.resolve(Journal.NAME))) {
+            throw new Failure(
+                    "%s is Odradek's already: --from names Apache Kafka's server.properties, --config Odradek's."
+                            .formatted(directory));
+        }
         boolean zooKeeper = meta.getProperty("version", "").strip().equals("0");
         inventory
                 .setClusterId(cluster)
                 .setOrigin(node.apache() ? Origin.ODRADEK : zooKeeper ? Origin.ZOOKEEPER : Origin.KRAFT);
     }
 
-    private List<StoredReplica> replicas(int place) throws IOException {
+    private List<StoredReplica> replicas(int place, boolean export) throws IOException {
         Path directory = old.logDirs().get(place);
         boolean clean = disk.exists(directory.resolve(CLEAN_SHUTDOWN));
         if (!clean) {
@@ -95,14 +104,14 @@ record Survey(Disk disk, OldNode old, Findings findings) {
         Map<Partition, Long> watermarks = checkpoints(directory, CheckpointFile.HIGH_WATERMARKS);
         Map<Partition, Long> cleaned = checkpoints(directory, CheckpointFile.CLEANED_OFFSETS);
         Map<Partition, Long> flushed = checkpoints(directory, CheckpointFile.RECOVERY_POINTS);
+        RecoveredSurvey recovered = new RecoveredSurvey(disk, directory);
         List<StoredReplica> replicas = new ArrayList<>();
         for (Path entry : disk.list(directory)) {
             if (!disk.isDirectory(entry) || entry.endsWith(OldNode.METADATA_LOG)) {
                 continue;
             }
             ReplicaFolder.Replica name = ReplicaFolder.replica(String.valueOf(entry.getFileName()));
-            LogFolder folder = name == null ? null : LogFolder.read(disk, entry);
-            if (name == null || folder == null || folder.bases().isEmpty()) {
+            if (name == null || !hasLog(entry)) {
                 findings.leftBehind().add(entry + ": it is no partition's log");
                 continue;
             }
@@ -116,10 +125,21 @@ record Survey(Disk disk, OldNode old, Findings findings) {
                     .setHighWatermark(watermarks.getOrDefault(at, 0L))
                     .setCleanedTo(cleaned.getOrDefault(at, 0L))
                     .setRecoveryPoint(flushed.getOrDefault(at, 0L));
-            folder.topicId(disk).map(Records::id).ifPresent(known::setTopicId);
-            replicas.add(LogSurvey.of(disk, folder, known.build()));
+            if (export) {
+                replicas.add(recovered.of(entry, known.build()));
+            } else {
+                LogFolder folder = LogFolder.read(disk, entry);
+                folder.topicId(disk).map(Records::id).ifPresent(known::setTopicId);
+                replicas.add(LogSurvey.of(disk, folder, known.build()));
+            }
         }
         return replicas;
+    }
+
+    /** An interrupted compaction may have left a segment only under its temporary name. */
+    private boolean hasLog(Path folder) throws IOException {
+        return PartitionMetadata.hasLog(disk, folder)
+                || disk.list(folder).stream().anyMatch(file -> file.toString().endsWith(".swap"));
     }
 
     /** Apache Kafka creates these files a minute before it first writes to them. */
@@ -162,7 +182,7 @@ record Survey(Disk disk, OldNode old, Findings findings) {
             throw new Failure(
                     "The metadata in %s cannot be read from its copy: %s".formatted(folder, e.getMessage()), e);
         } finally {
-            NewDirectories.deleteTree(disk, copy);
+            NewDirectories.deleteTree(new NioDisk(), copy);
         }
     }
 }

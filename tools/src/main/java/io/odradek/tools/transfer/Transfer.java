@@ -6,9 +6,11 @@ import io.odradek.log.io.LinkedDisk;
 import io.odradek.log.text.TextFile;
 import io.odradek.tools.cli.Failure;
 import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.transfer.kraft.KraftSnapshot;
 import io.odradek.tools.transfer.plan.ClusterPlan;
 import io.odradek.tools.transfer.plan.Findings;
+import io.odradek.tools.transfer.plan.OwnSettings;
 import io.odradek.tools.transfer.plan.UncleanElections;
 import io.odradek.tools.transfer.zookeeper.Described;
 import io.odradek.tools.transfer.zookeeper.ZooKeeperMetadata;
@@ -82,8 +84,9 @@ public final class Transfer {
             throw new Failure(
                     "%s is inside a log directory: give --inventories a folder elsewhere.".formatted(inventories));
         }
-        try (Locks locks = new Locks()) {
-            Inventory own = inventory(old, locks);
+        try (Locks locks = new Locks();
+                OverlayDisk original = new OverlayDisk(disk)) {
+            Inventory own = inventory(old, original, locks);
             out.printf(
                     "Node %d has %d replicas, %s. Bring %s to every other node.%n",
                     node.id(),
@@ -99,15 +102,19 @@ public final class Transfer {
     public void run(@Nullable Path from, Cluster cluster, Set<Option> options)
             throws IOException, InterruptedException, ExecutionException {
         OldNode old = from == null ? null : OldNode.of(from);
-        try (Locks locks = new Locks()) {
-            Inventory own = inventory(old, locks);
+        try (Locks locks = new Locks();
+                OverlayDisk original = new OverlayDisk(disk)) {
+            Inventory own = inventory(old, original, locks);
             Inventories all = Inventories.read(disk, cluster.inventories, own);
             ClusterPlan plan = new ClusterPlan(all.nodes(), metadata(all, cluster), controller, findings);
             String clusterId = all.clusterId(cluster.id);
             boolean filled = directories.areFilled(plan.fingerprint());
-            NodeLogs logs = new NodeLogs(disk, node);
+            NodeLogs logs = new NodeLogs(disk, original, node);
             if (old != null) {
                 old.compareSettings(node.config(), findings);
+                if (node.apache()) {
+                    OwnSettings.check(old.settings(), plan, controller, findings);
+                }
                 logs.look(old, own, plan, options.contains(Option.COPY), findings);
             }
             out.printf(
@@ -141,12 +148,12 @@ public final class Transfer {
         new Commit(disk, node, out).run(acceptLoss);
     }
 
-    private Inventory inventory(@Nullable OldNode old, Locks locks) throws IOException {
+    private Inventory inventory(@Nullable OldNode old, OverlayDisk original, Locks locks) throws IOException {
         Inventory.Builder own = Inventory.newBuilder();
         if (old != null) {
             directories.requireApartFrom(old);
             locks.read(old.directories());
-            Survey survey = new Survey(disk, old, findings);
+            Survey survey = new Survey(original, old, findings);
             own = survey.logs(node).setMinInsyncReplicas(old.minInsyncReplicas());
             survey.metadata(own.getOrigin(), controller).ifPresent(own::setMetadata);
         }
@@ -221,7 +228,10 @@ public final class Transfer {
         for (StoredReplica replica : logs.replicas()) {
             // Should the original run again, a replica that only catches up has nothing new.
             long end = plan.of(node.id(), replica).orElseThrow().choice().end();
-            taken.addReplicas(replica.toBuilder().clearEpochs().setEndOffset(Math.max(end, replica.getEndOffset())));
+            taken.addReplicas(replica.toBuilder()
+                    .clearEpochs()
+                    .clearShareRecords()
+                    .setEndOffset(Math.max(end, replica.getEndOffset())));
         }
         Receipt.Builder receipt =
                 Receipt.newBuilder().setFingerprint(plan.fingerprint()).setTaken(taken);

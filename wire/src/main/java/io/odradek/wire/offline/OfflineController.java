@@ -30,4 +30,9 @@ public interface OfflineController {
 
     /** Why this setting would not be in force, as a clause that does not show its value. */
     Optional<String> objection(ConfigRecord setting);
+
+    /** Whether the key is that of a node, topic or group setting that Apache Kafka does not have. */
+    default boolean isOwnSetting(String key) {
+        return false;
+    }
 }

@@ -52,13 +52,13 @@ public final class ShareKeys {
             PREFIX + "max.delayed.records",
             500_000,
             0,
-            "How many records with a delivery.time header a broker passes over at a time, for about 40 bytes of heap"
+            "Odradek's own. How many records with a delivery.time header a broker passes over at a time, for about 40 bytes of heap"
                     + " each. Beyond it, a partition waits at its next such record. It keeps as many ready as a follower.");
     public static final ConfigKey<Integer> STANDBY_MIN = ofInt(
             PREFIX + "standby.min.records",
             1_000,
             1,
-            "Followers keep a share partition's delayed records ready for a failover when it has at least so many"
+            "Odradek's own. Followers keep a share partition's delayed records ready for a failover when it has at least so many"
                     + " records from its start offset on.");
 
     public static final ConfigKey<String> DEAD_LETTER_PREFIX = ofString(

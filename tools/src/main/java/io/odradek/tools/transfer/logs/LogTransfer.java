@@ -1,17 +1,22 @@
 package io.odradek.tools.transfer.logs;
 
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.LinkedDisk;
+import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.tools.cli.Failure;
+import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.wire.control.inventory.StoredReplica;
+import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -32,6 +37,8 @@ public final class LogTransfer {
     /** Apache Kafka would neither update nor delete them. */
     private static final List<String> OWN_FILES =
             List.of(SegmentFiles.IMPORTED, SegmentFiles.CHECKSUMS, SegmentFiles.LOG_START, SegmentFiles.GAPS);
+
+    private static final int COPY_BYTES = 1 << 20;
 
     /** How a segment gets there. */
     public enum Way {
@@ -55,15 +62,24 @@ public final class LogTransfer {
     private record Piece(long base, long bytes, Way way, boolean open, boolean trusted) {}
 
     private final LinkedDisk disk;
+    private final OverlayDisk original;
     private final Order order;
     private final LogFolder from;
     private final List<Piece> pieces = new ArrayList<>();
     private long end;
+    private List<CoordinatorRecord> appended = List.of();
+    private int appendEpoch;
 
     public LogTransfer(LinkedDisk disk, Order order) throws IOException {
+        this(disk, new OverlayDisk(disk), order);
+    }
+
+    /** @param original through which the log is read; files that recovery has changed in it are copied */
+    public LogTransfer(LinkedDisk disk, OverlayDisk original, Order order) throws IOException {
+        this.original = original;
         this.disk = disk;
         this.order = order;
-        this.from = LogFolder.read(disk, order.from);
+        this.from = LogFolder.read(original, order.from);
         this.end = order.end;
         for (long base : from.bases().headSet(end)) {
             long next = Objects.requireNonNullElse(from.bases().higher(base), order.replica.getEndOffset());
@@ -77,13 +93,15 @@ public final class LogTransfer {
         boolean trusted = next <= end
                 && (order.replica.getClean()
                         || base < LogSurvey.firstUnflushed(from, order.replica.getRecoveryPoint()));
-        try (DiskFile file = from.open(disk, base)) {
+        try (DiskFile file = from.open(original, base)) {
             long bytes = trusted || next < end ? file.size() : bytesBelowEnd(file, base);
             if (bytes == 0 && (!pieces.isEmpty() || base == end)) {
                 return;
             }
             boolean open = next >= end || disk.isPinned(from.file(base, SegmentFiles.LOG));
-            boolean copied = Math.min(next, end) > order.copyFrom || (open && order.forApache);
+            boolean copied = Math.min(next, end) > order.copyFrom
+                    || (open && order.forApache)
+                    || original.isChanged(from.file(base, SegmentFiles.LOG));
             boolean old = bytes > 0 && !order.forApache && OldSegment.isOne(disk, from, base);
             pieces.add(new Piece(base, bytes, old ? Way.CONVERTED : copied ? Way.COPIED : Way.LINKED, open, trusted));
         }
@@ -114,7 +132,13 @@ public final class LogTransfer {
     }
 
     public long endOffset() {
-        return end;
+        return end + appended.size();
+    }
+
+    /** Has {@link #run} append these to the new log, each as a batch that is the same on every replica. */
+    public void append(List<CoordinatorRecord> records, int leaderEpoch) {
+        appended = records;
+        appendEpoch = leaderEpoch;
     }
 
     /** All of it is durable on return. */
@@ -159,7 +183,7 @@ public final class LogTransfer {
     private boolean place(Piece piece, Path to, OldSegment converter) throws IOException {
         Path source = from.file(piece.base, SegmentFiles.LOG);
         Path target = SegmentFiles.of(to, piece.base, SegmentFiles.LOG);
-        boolean aborted = disk.exists(from.file(piece.base, SegmentFiles.TRANSACTION_INDEX));
+        boolean aborted = original.exists(from.file(piece.base, SegmentFiles.TRANSACTION_INDEX));
         boolean trusted = piece.trusted;
         switch (piece.way) {
             case CONVERTED -> trusted &= converter.convert(piece.base, piece.bytes) == 1 || !aborted;
@@ -174,7 +198,7 @@ public final class LogTransfer {
         if (trusted && aborted) {
             bring(piece.base, SegmentFiles.TRANSACTION_INDEX, to, false);
         }
-        if (trusted && piece.way != Way.CONVERTED && from.hasIndexes(disk, piece.base)) {
+        if (trusted && piece.way != Way.CONVERTED && from.hasIndexes(original, piece.base)) {
             boolean shared = piece.way == Way.LINKED && !piece.open;
             bring(piece.base, SegmentFiles.OFFSET_INDEX, to, shared);
             bring(piece.base, SegmentFiles.TIME_INDEX, to, shared);
@@ -189,7 +213,11 @@ public final class LogTransfer {
         long found = log.logEndOffset();
         // The survey has compared the replicas already.
         log.integrity().confirm();
-        log.close(true);
+        try {
+            appendTo(log);
+        } finally {
+            log.close(true);
+        }
         if (found != end) {
             throw new Failure(
                     "%s is damaged at offset %d, and should reach %d. Put another replica's folder in its place, or move it away, and survey again."
@@ -197,12 +225,28 @@ public final class LogTransfer {
         }
     }
 
+    private void appendTo(PartitionLog log) throws IOException {
+        for (CoordinatorRecord record : appended) {
+            ByteBuffer batch = new BatchBuilder()
+                    .baseOffset(log.logEndOffset())
+                    .leaderEpoch(appendEpoch)
+                    .add(0, record.keyBytes(), record.valueBytes())
+                    .build();
+            if (log.appendAsFollower(batch, 0) instanceof AppendOutcome.Rejected rejected) {
+                throw new Failure(
+                        "Failed to append the share groups to %s: %s".formatted(log.directory(), rejected.message()));
+            }
+        }
+    }
+
     private void bring(long offset, String suffix, Path to, boolean shared) throws IOException {
         Path source = from.file(offset, suffix);
-        if (shared) {
+        if (shared && !original.isChanged(source)) {
             link(source, SegmentFiles.of(to, offset, suffix));
         } else {
-            copy(source, SegmentFiles.of(to, offset, suffix), Files.size(source));
+            try (DiskFile file = original.open(source, Disk.Mode.READ)) {
+                copy(source, SegmentFiles.of(to, offset, suffix), file.size());
+            }
         }
     }
 
@@ -217,7 +261,25 @@ public final class LogTransfer {
         }
     }
 
-    private static void copy(Path source, Path target, long bytes) throws IOException {
+    private void copyRecovered(Path source, Path target, long bytes) throws IOException {
+        try (DiskFile in = original.open(source, Disk.Mode.READ);
+                DiskFile out = disk.open(target, Disk.Mode.CREATE)) {
+            ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(COPY_BYTES, bytes));
+            for (long at = 0; at < bytes; at += chunk.limit()) {
+                if (in.read(chunk.clear().limit((int) Math.min(COPY_BYTES, bytes - at)), at) < 0) {
+                    throw new EOFException(source + " shrank while it was copied");
+                }
+                out.write(chunk.flip(), at);
+            }
+            out.sync();
+        }
+    }
+
+    private void copy(Path source, Path target, long bytes) throws IOException {
+        if (original.isChanged(source)) {
+            copyRecovered(source, target, bytes);
+            return;
+        }
         try (FileChannel in = FileChannel.open(source);
                 FileChannel out = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             while (out.position() < bytes) {

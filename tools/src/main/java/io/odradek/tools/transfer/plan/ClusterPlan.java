@@ -4,6 +4,8 @@ import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.wire.control.inventory.Inventory;
+import io.odradek.wire.control.inventory.Origin;
+import io.odradek.wire.control.inventory.StoredRecord;
 import io.odradek.wire.control.inventory.StoredReplica;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;
@@ -14,11 +16,15 @@ import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.offline.OfflineController;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +45,9 @@ public final class ClusterPlan {
     private final Map<Partition, SortedMap<Integer, StoredReplica>> stored = new HashMap<>();
     private final Map<Partition, Taken> taken = new HashMap<>();
     private final Set<String> compacted = new HashSet<>();
+    private final SequencedMap<Partition, List<StoredRecord>> shareRecords = new LinkedHashMap<>();
+    private final Map<Partition, Integer> leaderEpochs = new HashMap<>();
+    private final ShareGroupExport shareGroups;
     private final List<MetadataRecord> records;
 
     /** @param before the old cluster's metadata, as a snapshot */
@@ -71,7 +80,9 @@ public final class ClusterPlan {
                 .max()
                 .ifPresent(least -> after.accept(
                         Records.config(Records.BROKER, "", "min.insync.replicas", Integer.toString(least))));
-        Settings.taken(settings, controller, findings).forEach(after::accept);
+        boolean export = nodes.values().stream().anyMatch(node -> node.getOrigin() == Origin.ODRADEK);
+        Settings.taken(export ? OwnSettings.without(settings, controller, findings) : settings, controller, findings)
+                .forEach(after::accept);
         nodes.values().stream()
                 .filter(node -> node.getLogDirs() > 0)
                 .map(this::broker)
@@ -88,6 +99,7 @@ public final class ClusterPlan {
             }
         }
         this.records = after.snapshot();
+        this.shareGroups = new ShareGroupExport(shareRecords, records);
     }
 
     public static Partition name(StoredReplica replica) {
@@ -113,7 +125,8 @@ public final class ClusterPlan {
     }
 
     private PartitionRecord partition(String topic, PartitionRecord old) {
-        SortedMap<Integer, StoredReplica> replicas = replicas(topic, old);
+        String name = topic + "-" + old.getPartition();
+        SortedMap<Integer, StoredReplica> replicas = DamagedReplicas.usable(name, replicas(topic, old), findings);
         int epoch =
                 replicas.values().stream().mapToInt(ReplicaChoice::lastBegun).reduce(old.getLeaderEpoch(), Math::max);
         PartitionRecord.Builder partition = old.toBuilder()
@@ -131,7 +144,6 @@ public final class ClusterPlan {
             partition.addDirectories(
                     nodes.containsKey(node) ? Records.id(directoryId(node, place)) : Uuid.getDefaultInstance());
         }
-        String name = topic + "-" + old.getPartition();
         if (replicas.isEmpty()) {
             findings.losses().add("%s: none of its nodes %s has its log".formatted(name, old.getReplicasList()));
             return partition.addAllEligibleLeaderReplicas(old.getReplicasList()).build();
@@ -144,7 +156,13 @@ public final class ClusterPlan {
                             "%s: its replicas differ after an unclean stop, and message formats 0 and 1 cannot tell which is right"
                                     .formatted(name));
         }
-        taken.put(new Partition(topic, old.getPartition()), new Taken(Records.id(old.getTopicId()), choice));
+        Partition at = new Partition(topic, old.getPartition());
+        leaderEpochs.put(at, partition.getLeaderEpoch());
+        choice.whole().stream()
+                .map(node -> Objects.requireNonNull(replicas.get(node)))
+                .min(Comparator.comparingLong(StoredReplica::getEndOffset))
+                .ifPresent(best -> shareRecords.put(at, best.getShareRecordsList()));
+        taken.put(at, new Taken(Records.id(old.getTopicId()), choice));
         return partition.addAllEligibleLeaderReplicas(choice.whole()).build();
     }
 
@@ -209,6 +227,15 @@ public final class ClusterPlan {
     public Optional<Taken> of(int node, StoredReplica replica) {
         return Optional.ofNullable(taken.get(name(replica)))
                 .filter(one -> one.choice.ends().containsKey(node));
+    }
+
+    public ShareGroupExport shareGroups() {
+        return shareGroups;
+    }
+
+    /** Of a partition that is taken over: above that of all its records, and below that of its first leader. */
+    public int leaderEpoch(Partition at) {
+        return Objects.requireNonNull(leaderEpochs.get(at));
     }
 
     /** All that are going to be controllers. */

@@ -61,7 +61,7 @@ final class Settings {
         return Stream.of(setting);
     }
 
-    private static String name(ConfigRecord setting) {
+    static String name(ConfigRecord setting) {
         String name = setting.getResourceName();
         String whose = setting.getResourceType() == Records.TOPIC
                 ? "topic " + name
