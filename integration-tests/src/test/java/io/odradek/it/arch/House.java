@@ -84,6 +84,7 @@ record House(String root) {
                     "store.PartitionDirectories",
                     "store.RecoveredLogs",
                     "store.HistoryFile",
+                    "store.StaleChecksums",
                     "store.ServedOffsets",
                     "store.SparingDisk",
                     "store.Strays"));

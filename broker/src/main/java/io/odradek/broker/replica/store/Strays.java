@@ -93,8 +93,10 @@ final class Strays {
                     directory,
                     at,
                     () -> io.execute(() -> {
-                        partitions.setAside(
-                                directory, found.path(), found.topicId().orElse(Uuids.ZERO));
+                        if (directory.isOnline()) {
+                            partitions.setAside(
+                                    directory, found.path(), found.topicId().orElse(Uuids.ZERO));
+                        }
                         control.execute(() -> turns.finished(at));
                     }));
         });
