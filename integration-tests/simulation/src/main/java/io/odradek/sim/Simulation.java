@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
@@ -30,6 +31,11 @@ import io.odradek.sim.client.QueueEvent;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.client.Written;
+import io.odradek.sim.mixed.MixedWorkload;
+import io.odradek.sim.mixed.client.MixedAdmin;
+import io.odradek.sim.mixed.client.MixedClient;
+import io.odradek.sim.mixed.client.MixedPlan;
+import io.odradek.sim.mixed.model.FeatureCoverage;
 import io.odradek.sim.net.Streams;
 import io.odradek.sim.node.Bugs;
 import io.odradek.sim.node.HostPlan;
@@ -83,6 +89,7 @@ public final class Simulation implements World {
     private final Operations operations;
     private final Transactions transactions;
     private final ShareGroup shareGroup;
+    private final MixedWorkload mixed;
     private int clients;
     private @Nullable ClusterFailure failure;
 
@@ -94,7 +101,8 @@ public final class Simulation implements World {
             long acknowledged,
             Map<String, Integer> faults,
             Map<String, Long> operations,
-            long traceHash) {}
+            long traceHash,
+            FeatureCoverage coverage) {}
 
     public Simulation(long seed) {
         this(seed, Set.of(), Bugs.NONE, false);
@@ -110,10 +118,15 @@ public final class Simulation implements World {
      * @param loud prints what happens
      */
     Simulation(long seed, Set<Integer> spared, Bugs bugs, boolean loud) {
-        this(seed, ClusterSwarm.draw(new SplittableRandom(seed)), spared, bugs, loud);
+        this(seed, ClusterSwarm.draw(new SplittableRandom(seed)), MixedPlan.of(seed), spared, bugs, loud);
     }
 
+    /** Without the mixed workload. */
     Simulation(long seed, ClusterSwarm swarm, Set<Integer> spared, Bugs bugs, boolean loud) {
+        this(seed, swarm, MixedPlan.NONE, spared, bugs, loud);
+    }
+
+    private Simulation(long seed, ClusterSwarm swarm, MixedPlan plan, Set<Integer> spared, Bugs bugs, boolean loud) {
         this.seed = seed;
         this.swarm = swarm;
         this.bugs = bugs;
@@ -122,15 +135,17 @@ public final class Simulation implements World {
         this.streams = new Streams(scheduler, random.split());
         this.trace = new Trace(scheduler, loud);
         this.shareGroup = new ShareGroup(seed, hosts, scheduler, history(), this::client);
+        this.mixed = new MixedWorkload(plan, scheduler, swarm.clockDrift());
         checkers.addAll(List.of(
                 kept,
+                mixed,
                 new ReadsAgree(),
                 new WrittenOnceInOrder(),
                 new LeaderEpochsUnique(),
                 new WatermarkNeverFalls(),
                 new InSyncHoldCommitted(),
                 new MetadataAgrees(),
-                new LogsAgree(),
+                new LogsAgree(MixedWorkload::ownsTopic),
                 new NothingLeftBehind(),
                 new OneOwner(),
                 new CommittedOffsetsKept(),
@@ -188,6 +203,7 @@ public final class Simulation implements World {
 
     private Map<String, String> properties(int id, RandomGenerator random) {
         Map<String, String> properties = new HashMap<>(shareGroup.properties(swarm.load()));
+        properties.putAll(mixed.properties());
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
         // Small enough to be written over many times; one host in eight has none.
         properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
@@ -239,6 +255,9 @@ public final class Simulation implements World {
         try {
             hosts.forEach(SimHost::start);
             watch();
+            if (mixed.isEnabled()) {
+                startMixedWorkload();
+            }
             createTopics();
             if (!shareGroup.partitions().isEmpty()) {
                 createQueue();
@@ -252,6 +271,7 @@ public final class Simulation implements World {
             operations.settle();
             transactions.settle();
             shareGroup.settle();
+            mixed.stop();
             await("every write is acknowledged", CONVERGE_NANOS, this::allWritten);
             if (hosts.stream().anyMatch(SimHost::hasLostFiles)) {
                 advance(4 * BadDisk.SCRUB_MS * MS);
@@ -276,6 +296,10 @@ public final class Simulation implements World {
                     "the share group has finished every record",
                     CONVERGE_NANOS,
                     () -> shareGroup.missing(ends()).isEmpty());
+            await(
+                    "the readers of the mixed workload are at the end",
+                    CONVERGE_NANOS,
+                    () -> mixed.missing(hosts).isEmpty());
             advance(1000 * MS);
             shareGroup.readLetters();
             checkers.forEach(checker -> checker.finished(hosts));
@@ -301,7 +325,8 @@ public final class Simulation implements World {
                 kept.acknowledged(),
                 chaos.injected(),
                 done,
-                trace.hash());
+                trace.hash(),
+                mixed.coverage());
     }
 
     private void createTopics() {
@@ -336,6 +361,15 @@ public final class Simulation implements World {
         transactions.begin();
     }
 
+    private void startMixedWorkload() {
+        int replicas = swarm.load().replicas();
+        // Disk faults rely on a second copy.
+        var placement = new MixedAdmin.Placement(brokers, Math.min(2, replicas), replicas);
+        mixed.setUp(placement, () -> new MixedClient(client(), trace::detail));
+        await("the mixed workload is set up", BIRTH_NANOS, mixed::isSetUp);
+        mixed.start();
+    }
+
     private void createQueue() {
         boolean[] created = {false};
         shareGroup.create(new TopicAdmin(client(), history()), swarm.load().replicas(), () -> created[0] = true);
@@ -368,7 +402,7 @@ public final class Simulation implements World {
     }
 
     private boolean allWritten() {
-        return producers.stream().allMatch(IdempotentProducer::isDone);
+        return producers.stream().allMatch(IdempotentProducer::isDone) && mixed.isStopped();
     }
 
     private boolean allInSync() {
@@ -418,7 +452,8 @@ public final class Simulation implements World {
                 .append(groups.missing(ends()))
                 .append(operations.missing())
                 .append(transactions.missing())
-                .append(shareGroup.missing(ends()));
+                .append(shareGroup.missing(ends()))
+                .append(mixed.missing(hosts));
         return text.toString();
     }
 
@@ -532,6 +567,11 @@ public final class Simulation implements World {
     @Override
     public void answered(int host, ForwardRequest request, ForwardResponse answer) {
         observe(checker -> checker.answered(host, request, answer));
+    }
+
+    @Override
+    public void metadataApplied(int host, ClusterImage image) {
+        mixed.metadataApplied(host, image);
     }
 
     private void observe(Consumer<ClusterChecker> seen) {

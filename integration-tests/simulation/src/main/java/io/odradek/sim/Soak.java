@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import io.odradek.sim.mixed.model.FeatureCoverage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ public final class Soak {
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<String, Long> operations = new TreeMap<>();
     private final Map<String, Integer> failures = new TreeMap<>();
+    private final FeatureCoverage coverage = new FeatureCoverage();
     private long run;
     private long virtualNanos;
     private long acknowledged;
@@ -75,6 +77,7 @@ public final class Soak {
         if (result != null) {
             virtualNanos += result.virtualNanos();
             acknowledged += result.acknowledged();
+            coverage.add(result.coverage());
             result.faults().forEach((kind, times) -> faults.merge(kind, (long) times, Long::sum));
             result.operations().forEach((kind, times) -> operations.merge(kind, times, Long::sum));
         }
@@ -91,13 +94,28 @@ public final class Soak {
         return !failures.isEmpty();
     }
 
-    /** What was done, in four lines. */
+    /** The combinations of features that no passing run exercised. */
+    public synchronized List<String> missingCoverage() {
+        return coverage.missing();
+    }
+
+    /** What was done, which features met, and what failed. */
     public synchronized String report() {
         return """
                 %d seeds from %d in %.1f min (%.0f a minute), %.1f virtual hours, %d records acknowledged
                 Faults: %s
                 Operations: %s
+                %s
                 Failures: %s""".formatted(
-                run, from, minutes, run / minutes, virtualNanos / 3.6e12, acknowledged, faults, operations, failures);
+                        run,
+                        from,
+                        minutes,
+                        run / minutes,
+                        virtualNanos / 3.6e12,
+                        acknowledged,
+                        faults,
+                        operations,
+                        coverage,
+                        failures);
     }
 }

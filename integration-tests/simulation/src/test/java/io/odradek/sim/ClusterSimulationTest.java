@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
  * others.
  */
 final class ClusterSimulationTest {
-    private static final long SEEDS = Long.getLong("sim.seeds", 100);
+    private static final long DEFAULT_SEEDS = 100;
+    private static final long SEEDS = Long.getLong("sim.seeds", DEFAULT_SEEDS);
     private static final long FROM = Long.getLong("sim.from", 1);
 
     @Test
@@ -23,6 +25,9 @@ final class ClusterSimulationTest {
         System.out.println(soak.report());
         if (soak.failed()) {
             fail(soak.report() + "\n" + found);
+        }
+        if (SEEDS >= DEFAULT_SEEDS) {
+            assertEquals(List.of(), soak.missingCoverage(), "features that never met");
         }
     }
 

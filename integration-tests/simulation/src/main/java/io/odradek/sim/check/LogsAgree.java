@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Committed prefixes are equal on all replicas, batch for batch: what lies below the lower of two
@@ -15,12 +16,23 @@ import java.util.Map;
 public final class LogsAgree implements ClusterChecker {
     private record Log(int host, PartitionAccess replica) {}
 
+    private final Predicate<String> skipped;
+
+    public LogsAgree() {
+        this(_ -> false);
+    }
+
+    /** @param skipped topics whose replicas differ through compaction and retention, and have another checker */
+    public LogsAgree(Predicate<String> skipped) {
+        this.skipped = skipped;
+    }
+
     @Override
     public void finished(List<SimHost> hosts) {
         Map<PartitionKey, Log> first = new HashMap<>();
         Replicas.each(hosts, (host, replica) -> {
             Log other = first.putIfAbsent(replica.key(), new Log(host.id(), replica));
-            if (other != null) {
+            if (other != null && !skipped.test(replica.topic())) {
                 compare(other, new Log(host.id(), replica));
             }
         });

@@ -23,14 +23,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Looks at what hosts hold. */
-final class Replicas {
+public final class Replicas {
     private static final int READ_BYTES = 1 << 20;
     private static final int UNPACKED_BYTES_MAX = 16 << 20;
 
     private Replicas() {}
 
     /** Every open replica of every host that runs. */
-    static void each(List<SimHost> hosts, BiConsumer<SimHost, PartitionAccess> look) {
+    public static void each(List<SimHost> hosts, BiConsumer<SimHost, PartitionAccess> look) {
         for (SimHost host : hosts) {
             BrokerCore broker = host.broker();
             if (broker == null) {

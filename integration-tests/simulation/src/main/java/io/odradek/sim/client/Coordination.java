@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * One client's way to the coordinator of its group or transactional id: finds it, and again when it
  * is lost.
  */
-final class Coordination {
+public final class Coordination {
     private static final long MS = SimClient.MS;
     private static final int NOBODY = -1;
     private static final int FIND_VERSION = 4;
@@ -35,7 +35,7 @@ final class Coordination {
     /**
      * @param keyType 0 for groups, 1 for transactional ids
      */
-    Coordination(SimClient client, byte keyType, String group) {
+    public Coordination(SimClient client, byte keyType, String group) {
         this.client = client;
         this.keyType = keyType;
         this.group = group;
@@ -50,7 +50,7 @@ final class Coordination {
     }
 
     /** Who is asked now, and so who answered, when an answer is taken in; -1 when unknown. */
-    int coordinator() {
+    public int coordinator() {
         return coordinator;
     }
 
@@ -64,7 +64,7 @@ final class Coordination {
      *
      * <p>What was asked may have happened nevertheless.
      */
-    boolean mustAskAgain(ErrorCode error) {
+    public boolean mustAskAgain(ErrorCode error) {
         return switch (error) {
             case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, REQUEST_TIMED_OUT -> {
                 lost();
@@ -80,7 +80,8 @@ final class Coordination {
         client.after((50 + client.random().nextLong(100)) * MS, task);
     }
 
-    void ask(Request request, int version, long timeoutMs, Consumer<Response> answered, Consumer<String> failed) {
+    public void ask(
+            Request request, int version, long timeoutMs, Consumer<Response> answered, Consumer<String> failed) {
         if (coordinator != NOBODY) {
             send(request, version, timeoutMs, answered, failed);
             return;

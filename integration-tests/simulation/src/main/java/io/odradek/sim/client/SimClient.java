@@ -53,15 +53,15 @@ public final class SimClient {
         return host;
     }
 
-    SplittableRandom random() {
+    public SplittableRandom random() {
         return random;
     }
 
-    long nowNanos() {
+    public long nowNanos() {
         return scheduler.nowNanos();
     }
 
-    void after(long delayNanos, Runnable task) {
+    public void after(long delayNanos, Runnable task) {
         process.after(delayNanos, task);
     }
 
@@ -116,7 +116,7 @@ public final class SimClient {
         return network.connection(broker);
     }
 
-    int anyBroker() {
+    public int anyBroker() {
         return brokers.get(random.nextInt(brokers.size()));
     }
 

@@ -77,8 +77,8 @@ final class KafkaPort implements Streams.Door {
             String client = header.clientId() == null ? "" : header.clientId();
             Exchange exchange = new Exchange(this, frame, header.correlationId(), version);
             inFlight.add(exchange);
-            RequestContext context =
-                    new RequestContext(version, client, "sim", "User:ANONYMOUS", SimHost.LISTENER, shard);
+            RequestContext context = new RequestContext(
+                    version, client, "sim", AccessControl.principal(client), SimHost.LISTENER, shard);
             Request body = Frames.readRequestBody(in, header);
             if (!records) {
                 exchange.recordsTaken();

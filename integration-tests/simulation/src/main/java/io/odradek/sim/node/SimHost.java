@@ -415,9 +415,15 @@ public final class SimHost {
                             this::fatal));
             broker = opened;
             incarnations.add(opened.incarnationId());
-            var port = new KafkaPort(opened.handlers(), shards);
-            var _ = MetadataCatchUp.of(opened.view(), id(), opened.incarnationId())
-                    .thenRun(() -> world.streams().listen(id(), process, KafkaPort.SERVICE, port));
+
+            var port = new KafkaPort(AccessControl.around(opened, config, control::nanoTime), shards);
+            var caughtUp = MetadataCatchUp.of(opened.view(), id(), opened.incarnationId());
+            opened.view().addListener((image, _) -> {
+                if (caughtUp.isDone()) {
+                    world.metadataApplied(id(), image);
+                }
+            });
+            var _ = caughtUp.thenRun(() -> world.streams().listen(id(), process, KafkaPort.SERVICE, port));
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
         }
 

@@ -1,5 +1,6 @@
 package io.odradek.sim.node;
 
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
@@ -32,4 +33,7 @@ public interface World {
 
     /** Controller {@code host} answers what a broker passed on. */
     default void answered(int host, ForwardRequest request, ForwardResponse answer) {}
+
+    /** A registered broker applied new metadata. The older images that a starting broker replays are not reported. */
+    default void metadataApplied(int host, ClusterImage image) {}
 }

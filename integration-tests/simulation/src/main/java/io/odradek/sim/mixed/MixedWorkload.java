@@ -1,0 +1,180 @@
+package io.odradek.sim.mixed;
+
+import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.raft.sim.Scheduler;
+import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.check.Replicas;
+import io.odradek.sim.mixed.client.MixedAdmin;
+import io.odradek.sim.mixed.client.MixedClient;
+import io.odradek.sim.mixed.client.MixedConsumer;
+import io.odradek.sim.mixed.client.MixedPlan;
+import io.odradek.sim.mixed.client.MixedProducer;
+import io.odradek.sim.mixed.client.MixedShareConsumer;
+import io.odradek.sim.mixed.model.AccessChecker;
+import io.odradek.sim.mixed.model.ClusterModel;
+import io.odradek.sim.mixed.model.Feature;
+import io.odradek.sim.mixed.model.FeatureCoverage;
+import io.odradek.sim.mixed.model.MixedCheckers;
+import io.odradek.sim.node.SimHost;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Producers, consumers, a share group and an administrator on the same two topics. Does nothing with an empty plan. */
+public final class MixedWorkload implements ClusterChecker {
+    private static final long MS = 1_000_000;
+    private static final int TRANSACTIONAL_PRODUCERS = 2;
+
+    private final MixedPlan plan;
+    private final Scheduler scheduler;
+    private final MixedCheckers checkers;
+    private final List<MixedProducer> producers = new ArrayList<>();
+    private final List<MixedConsumer> consumers = new ArrayList<>();
+    private @Nullable MixedShareConsumer shareConsumer;
+    private @Nullable MixedAdmin admin;
+
+    public MixedWorkload(MixedPlan plan, Scheduler scheduler, double clockDrift) {
+        this.plan = plan;
+        this.scheduler = scheduler;
+        this.checkers = MixedCheckers.create(clockDrift);
+    }
+
+    public static boolean ownsTopic(String name) {
+        return name.startsWith(ClusterModel.TOPIC_PREFIX);
+    }
+
+    public boolean isEnabled() {
+        return !plan.isEmpty();
+    }
+
+    /** Node settings under which the cleaner, retention and quotas act many times in a run. */
+    public Map<String, String> properties() {
+        Map<String, String> properties = new HashMap<>();
+        if (isEnabled()) {
+            properties.put("log.cleaner.backoff.ms", "700");
+            properties.put("log.cleaner.dedupe.buffer.size", "1048576");
+            properties.put("log.retention.check.interval.ms", "700");
+            properties.put("quota.window.num", String.valueOf(AccessChecker.QUOTA_WINDOWS));
+        }
+        if (plan.has(Feature.ACLS)) {
+            properties.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            properties.put("allow.everyone.if.no.acl.found", "true");
+        }
+        return properties;
+    }
+
+    public void metadataApplied(int broker, ClusterImage image) {
+        if (isEnabled()) {
+            checkers.model().metadataApplied(broker, image, nowMs());
+        }
+    }
+
+    /** Creates the clients and starts the administrator. */
+    public void setUp(MixedAdmin.Placement placement, Supplier<MixedClient> clients) {
+        List<String> ids = new ArrayList<>();
+        Supplier<MixedClient> restricted = () -> {
+            MixedClient client = clients.get();
+            ids.add(client.id());
+            return client;
+        };
+        producers.add(new MixedProducer(restricted.get(), checkers, plan, false));
+        for (int i = 0; plan.has(Feature.TRANSACTIONS) && i < TRANSACTIONAL_PRODUCERS; i++) {
+            producers.add(new MixedProducer(restricted.get(), checkers, plan, true));
+        }
+        for (boolean readCommitted : List.of(false, true)) {
+            consumers.add(new MixedConsumer(restricted.get(), checkers, plan, placement.brokers(), readCommitted));
+        }
+        if (plan.has(Feature.SHARE_GROUPS)) {
+            shareConsumer = new MixedShareConsumer(restricted.get(), checkers, placement.brokers());
+        }
+        admin = new MixedAdmin(clients.get(), checkers, plan, placement, ids);
+        admin.start();
+    }
+
+    public boolean isSetUp() {
+        return admin != null && admin.isSetUp();
+    }
+
+    public void start() {
+        producers.forEach(MixedProducer::initialize);
+        consumers.forEach(MixedConsumer::start);
+        if (shareConsumer != null) {
+            shareConsumer.start();
+        }
+    }
+
+    /** Stops writes and admin operations; the readers continue. */
+    public void stop() {
+        producers.forEach(MixedProducer::stop);
+        consumers.forEach(MixedConsumer::stopSeeking);
+        if (admin != null) {
+            admin.stop();
+        }
+    }
+
+    public boolean isStopped() {
+        return (admin == null || admin.isStopped()) && producers.stream().allMatch(MixedProducer::isStopped);
+    }
+
+    /** Describes what has not converged; empty when every reader is at the end and no replica has an open transaction. */
+    public String missing(List<SimHost> hosts) {
+        Set<String> missing = new LinkedHashSet<>();
+        if (!isStopped()) {
+            missing.add("a producer or the administrator of the mixed workload has not finished");
+        }
+        eachReplica(hosts, (host, replica) -> {
+            long end = replica.log().logEndOffset();
+            long unstable = replica.log().firstUnstableOffset();
+            if (unstable >= 0 && unstable < end) {
+                missing.add("%s has an open transaction at offset %d on broker %d"
+                        .formatted(replica.name(), unstable, host.id()));
+            }
+            consumers.forEach(consumer -> consumer.lag(replica.key(), end).ifPresent(missing::add));
+            if (shareConsumer != null && replica.replica().isLeader()) {
+                shareConsumer.lag(replica.key()).ifPresent(missing::add);
+            }
+        });
+        return String.join("; ", missing);
+    }
+
+    @Override
+    public void look(List<SimHost> hosts) {
+        eachReplica(hosts, (_, replica) -> {
+            if (replica.replica().isLeader()) {
+                checkers.logStarts()
+                        .startsAtOrAfter(replica.key(), replica.log().logStartOffset(), nowMs());
+            }
+        });
+    }
+
+    @Override
+    public void finished(List<SimHost> hosts) {
+        eachReplica(hosts, (host, replica) -> ReplicaScan.check(host.id(), replica, checkers, nowMs()));
+        checkers.finish();
+    }
+
+    public FeatureCoverage coverage() {
+        return checkers.model().coverage();
+    }
+
+    private void eachReplica(List<SimHost> hosts, BiConsumer<SimHost, PartitionAccess> action) {
+        if (isEnabled()) {
+            Replicas.each(hosts, (host, replica) -> {
+                if (ownsTopic(replica.topic())) {
+                    action.accept(host, replica);
+                }
+            });
+        }
+    }
+
+    private long nowMs() {
+        return scheduler.nowNanos() / MS;
+    }
+}

@@ -1,0 +1,42 @@
+package io.odradek.sim.mixed.model;
+
+import java.util.Locale;
+
+/** A feature of the mixed workload. Each comment names the effect on a partition that {@link FeatureCoverage} counts. */
+public enum Feature {
+    /** A transactional write was acknowledged. */
+    TRANSACTIONS,
+    /** An offset commit was acknowledged. */
+    CONSUMER_GROUPS,
+    /** A share consumer acquired a record. */
+    SHARE_GROUPS,
+    /** An incremental fetch returned records. */
+    FETCH_SESSIONS,
+    /** A fetch skipped a committed record for the first time. */
+    COMPACTION,
+    /** The log start offset passed every offset named in a DeleteRecords request. */
+    RETENTION,
+    /** DeleteRecords advanced the log start offset. */
+    DELETE_RECORDS,
+    /** A write to an added partition was acknowledged. */
+    ADDED_PARTITIONS,
+    /** The topic was deleted. It is always re-created under the same name. */
+    RECREATION,
+    /** A new replica joined the ISR. */
+    REASSIGNMENT,
+    /** A record was delivered that had been acknowledged before it was due. */
+    DELAY,
+    /** A request that transferred records was throttled. */
+    QUOTAS,
+    /** A read or write was denied. */
+    ACLS,
+    /** A broker applied a changed topic configuration. */
+    CONFIG_CHANGES,
+    /** The leader left the ISR while still a replica, and another replica took over. */
+    FAILOVER;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

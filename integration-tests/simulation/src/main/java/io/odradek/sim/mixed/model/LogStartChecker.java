@@ -1,0 +1,137 @@
+package io.odradek.sim.mixed.model;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.sim.check.ClusterChecker.Violation;
+import io.odradek.sim.client.Address;
+import io.odradek.wire.api.ErrorCode;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The log start offset passes only records that DeleteRecords or retention may remove, and deleted records are not served. */
+public final class LogStartChecker {
+    /** A DeleteRecords request. It names its topic, so until the response it may apply to any topic of that name. */
+    public static final class Deletion {
+        private final Address address;
+        private final long offset;
+        private final long sentMs;
+        private @Nullable PartitionKey target;
+        private @Nullable RoundTrip confirmation;
+
+        private Deletion(Address address, long offset, long sentMs) {
+            this.address = address;
+            this.offset = offset;
+            this.sentMs = sentMs;
+        }
+    }
+
+    private final ClusterModel model;
+    private final RemovalRules removal;
+    private final List<Deletion> deletions = new ArrayList<>();
+
+    LogStartChecker(ClusterModel model) {
+        this.model = model;
+        this.removal = new RemovalRules(model);
+    }
+
+    public Deletion deleting(Address address, long offset, long nowMs) {
+        deletions.add(new Deletion(address, offset, nowMs));
+        return deletions.getLast();
+    }
+
+    public void responded(Deletion deletion, ErrorCode error, long lowWatermark, RoundTrip trip) {
+        PartitionKey target = model.resolve(deletion.address, trip).orElse(null);
+        deletion.target = target;
+        if (error == ErrorCode.POLICY_VIOLATION || error == ErrorCode.OFFSET_OUT_OF_RANGE) {
+            deletions.remove(deletion);
+        } else if (error == ErrorCode.NONE && target != null) {
+            if (lowWatermark < deletion.offset) {
+                throw new Violation(
+                        LogStartChecker.class,
+                        "%s deleted %s before offset %d, but the low watermark is %d"
+                                .formatted(trip, deletion.address, deletion.offset, lowWatermark));
+            }
+            deletion.confirmation = trip;
+            startsAtOrAfter(target, lowWatermark, trip.receivedMs());
+        }
+    }
+
+    public void startsAtOrAfter(PartitionKey key, long offset, long nowMs) {
+        PartitionModel partition = model.partition(key);
+        if (offset > partition.logStart()) {
+            partition.logStarts.put(offset, nowMs);
+            long requested = requestedStart(partition, nowMs);
+            if (offset >= requested) {
+                partition.observe(offset == requested ? Feature.DELETE_RECORDS : Feature.RETENTION, nowMs);
+            }
+        }
+    }
+
+    /** Log start offsets are checkpointed lazily, so only the processes that were in the ISR must remember a deletion. */
+    public void served(PartitionKey key, long offset, RoundTrip trip) {
+        for (Deletion deletion : deletions) {
+            RoundTrip confirmation = deletion.confirmation;
+            if (confirmation != null
+                    && offset < deletion.offset
+                    && key.equals(deletion.target)
+                    && model.follows(trip, confirmation)
+                    && wasInSync(key, trip, confirmation)) {
+                throw new Violation(
+                        LogStartChecker.class,
+                        "%s received offset %d of %s after %s deleted the records before %d"
+                                .formatted(trip, offset, model.partition(key), confirmation, deletion.offset));
+            }
+        }
+    }
+
+    private boolean wasInSync(PartitionKey key, RoundTrip read, RoundTrip deletion) {
+        Optional<UUID> process = incarnation(model.images(read).getFirst(), read.broker());
+        return model.images(deletion).stream()
+                .allMatch(image -> incarnation(image, read.broker()).equals(process)
+                        && image.partition(key.topicId(), key.partition())
+                                .filter(partition -> partition.isr().contains(read.broker()))
+                                .isPresent());
+    }
+
+    private static Optional<UUID> incarnation(ClusterImage image, int broker) {
+        return Optional.ofNullable(image.brokers().get(broker)).map(BrokerImage::incarnationId);
+    }
+
+    private long requestedStart(PartitionModel partition, long atMs) {
+        return deletions.stream()
+                .filter(deletion -> deletion.sentMs <= atMs && deletion.address.equals(partition.address))
+                .filter(deletion -> deletion.target == null || deletion.target.equals(partition.key))
+                .mapToLong(deletion -> deletion.offset)
+                .max()
+                .orElse(0);
+    }
+
+    void finish() {
+        for (PartitionModel partition : model.partitions()) {
+            partition.records.headMap(partition.logStart()).forEach((offset, record) -> {
+                long goneMs = Objects.requireNonNull(partition.logStarts.higherEntry(offset))
+                        .getValue();
+                if (offset >= requestedStart(partition, goneMs)
+                        && !removal.mayHaveExpired(partition, record, goneMs)
+                        && !removal.mayBeCompacted(partition, offset, record, goneMs)) {
+                    throw new Violation(
+                            LogStartChecker.class,
+                            "%s at offset %d of %s was deleted by %d ms under %s"
+                                    .formatted(
+                                            record,
+                                            offset,
+                                            partition,
+                                            goneMs,
+                                            new LinkedHashSet<>(
+                                                    partition.topic.policies.onAnyBroker(record.sentMs(), goneMs))));
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.odradek.sim.mixed.model;
+
+/** One topic id. A re-created topic is another instance. */
+final class TopicModel {
+    final String name;
+    final int initialPartitions;
+
+    final BrokerTimeline<TopicPolicy> policies = new BrokerTimeline<>();
+
+    private boolean deleted;
+
+    TopicModel(String name, int initialPartitions) {
+        this.name = name;
+        this.initialPartitions = initialPartitions;
+    }
+
+    void markDeleted() {
+        deleted = true;
+    }
+
+    /** Whether any broker knows of the deletion. */
+    boolean isDeleted() {
+        return deleted;
+    }
+
+    /** The shortest {@code delivery.delay.ms} that may have applied to a record up to {@code atMs}. */
+    long delayMs(SentRecord record, long atMs) {
+        return policies.onAnyBroker(record.sentMs(), atMs).stream()
+                .mapToLong(TopicPolicy::delayMs)
+                .min()
+                .orElse(0);
+    }
+}
