@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.sim.mixed.model;
+
+import org.jspecify.annotations.NullMarked;
