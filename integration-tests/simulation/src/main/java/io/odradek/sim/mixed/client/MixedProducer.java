@@ -67,6 +67,8 @@ public final class MixedProducer {
     /** The topic id that the current sequence of each partition began with. */
     private final Map<Address, UUID> sequenceTopics = new HashMap<>();
 
+    private final Map<PartitionKey, Long> lastOffsets = new HashMap<>();
+
     private SentTransaction transaction = SentTransaction.none();
     private boolean legacy;
     private long producerId;
@@ -117,6 +119,7 @@ public final class MixedProducer {
     private void resetSequences() {
         sequences.clear();
         sequenceTopics.clear();
+        lastOffsets.clear();
     }
 
     private void begin() {
@@ -231,10 +234,12 @@ public final class MixedProducer {
                                         response.throttleTimeMs(),
                                         trip);
                         checkers.model().acknowledged(reached.get(), result.baseOffset(), records, trip.receivedMs());
+                        lastOffsets.put(reached.get(), result.baseOffset() + records.size() - 1);
                         checkers.logStarts().startsAtOrAfter(reached.get(), result.logStartOffset(), trip.receivedMs());
                     } else if (error == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
                         checkers.access().denied(key, Access.WRITE, trip);
-                    } else if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER && wasRecreated(address, key)) {
+                    } else if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
+                            && (wasRecreated(address, key) || onlyMarkerRemains(key))) {
                         initialize();
                         return;
                     }
@@ -252,6 +257,13 @@ public final class MixedProducer {
     private boolean wasRecreated(Address address, PartitionKey key) {
         return !key.topicId().equals(sequenceTopics.get(address))
                 || checkers.model().latest().topic(key.topicId()).isEmpty();
+    }
+
+    /** A replica that has copied a producer's marker but none of its batches expects sequence 0. */
+    private boolean onlyMarkerRemains(PartitionKey key) {
+        return transactional
+                && lastOffsets.getOrDefault(key, Long.MAX_VALUE)
+                        < checkers.model().logStart(key);
     }
 
     private void complete() {

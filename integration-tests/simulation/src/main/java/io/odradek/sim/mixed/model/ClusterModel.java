@@ -167,6 +167,11 @@ public final class ClusterModel {
         }
     }
 
+    /** The highest log start offset observed. */
+    public long logStart(PartitionKey key) {
+        return partition(key).logStart();
+    }
+
     /** The known offsets that have not been deleted, in order. */
     public List<Long> retainedOffsets(PartitionKey key) {
         PartitionModel partition = partition(key);
