@@ -49,8 +49,8 @@ public final class SimHost {
     /** Logs have to give up their files all the time, and much is read as if from a platter. */
     private static final HostLimits LIMITS = new HostLimits(36, 256 << 10);
 
-    /** The methods of a log in which a shard still waits for the disk. Each follows a failure. */
-    private static final Set<String> MAY_WAIT = Set.of("truncateTo", "rebuild");
+    /** The methods in which a shard still waits for the disk. Each follows a failure. */
+    private static final Set<String> MAY_WAIT = Set.of("truncateTo", "rebuild", "damaged");
 
     private final World world;
     private final HostPlan plan;
