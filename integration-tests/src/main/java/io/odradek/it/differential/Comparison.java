@@ -20,7 +20,8 @@ final class Comparison {
     private static final Pattern READ_ONLY =
             Pattern.compile(".*Describe.*|List.*|Fetch|OffsetFetch|OffsetForLeaderEpoch|FindCoordinator|Heartbeat");
 
-private static final Pattern SHOWS_STATE = Pattern.compile("(?i).*(errorCode|epoch|generationId|baseOffset|acquired|assignment|tasks).*");
+    private static final Pattern SHOWS_STATE =
+            Pattern.compile("(?i).*(errorCode|epoch|generationId|baseOffset|acquired|assignment|tasks).*");
 
     /** A difference that is not accepted, with the steps up to it and their requests and responses. */
     record Finding(String signature, List<Step> steps, String transcript) {}
@@ -99,7 +100,8 @@ private static final Pattern SHOWS_STATE = Pattern.compile("(?i).*(errorCode|epo
             }
         }
         for (Difference difference : unexpected) {
-            diverged |= !READ_ONLY.matcher(difference.path()).lookingAt() && SHOWS_STATE.matcher(difference.path()).matches();
+            diverged |= !READ_ONLY.matcher(difference.path()).lookingAt()
+                    && SHOWS_STATE.matcher(difference.path()).matches();
             report(
                     difference.signature(),
                     "  Odradek: %s%n  %s: Apache %s, Odradek %s%n"

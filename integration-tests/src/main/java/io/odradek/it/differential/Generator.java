@@ -114,11 +114,12 @@ final class Generator {
         boolean pipelines = dice.oneIn(2);
         List<Step> steps = new ArrayList<>(List.of(new Step(Operation.CREATE_PRIMARY_TOPIC, dice.seed(), false)));
         while (steps.size() < STEPS) {
-var step = new Step(dice.among(operations), dice.seed(), pipelines && !dice.oneIn(3));
-if (dice.oneIn(8)) {
-// Clients repeat requests, also before they have the first response.
-steps.add(new Step(step.operation(), step.seed(), pipelines)); }
-steps.add(step);
+            var step = new Step(dice.among(operations), dice.seed(), pipelines && !dice.oneIn(3));
+            if (dice.oneIn(8)) {
+                // Clients repeat requests, also before they have the first response.
+                steps.add(new Step(step.operation(), step.seed(), pipelines));
+            }
+            steps.add(step);
         }
         return steps;
     }

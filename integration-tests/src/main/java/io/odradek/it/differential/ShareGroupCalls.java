@@ -219,7 +219,11 @@ final class ShareGroupCalls {
     private Struct call(GroupMember member, Request request) {
         Struct response = session.connection(member.clientId).call(request);
         // Gives undelivered records another signature than an omitted empty partition.
-session.record(request, response.with("acquiredAny", !response.all("responses.partitions.acquiredRecords").isEmpty()));
+        session.record(
+                request,
+                response.with(
+                        "acquiredAny",
+                        !response.all("responses.partitions.acquiredRecords").isEmpty()));
         return response;
     }
 
