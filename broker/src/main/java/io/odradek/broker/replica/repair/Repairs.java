@@ -7,6 +7,8 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardTools;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.Impatience;
 import io.odradek.log.partition.HeldSegment;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.SegmentDamage;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +43,7 @@ public final class Repairs {
     private final DamageListener escalation;
     private final IntegrityStats stats;
     private final Map<PartitionKey, Repair> running = new HashMap<>();
+    private final Set<PartitionKey> prefetching = new HashSet<>();
     private final Map<PartitionKey, Long> notBefore = new HashMap<>();
 
     public Repairs(
@@ -55,16 +59,30 @@ public final class Repairs {
     public void damaged(PartitionAccess partition, long offset) {
         PartitionKey key = partition.key();
         @Nullable Long pause = notBefore.get(key);
-        if (running.containsKey(key) || (pause != null && shard.now() - pause < 0)) {
+        if (running.containsKey(key) || prefetching.contains(key) || (pause != null && shard.now() - pause < 0)) {
             return;
         }
         notBefore.remove(key);
+        begin(partition, offset, new Impatience());
+    }
+
+    private void begin(PartitionAccess partition, long offset, Impatience reader) {
+        PartitionKey key = partition.key();
         @Nullable HeldSegment held;
         try {
             long committed = partition.replica().highWatermark();
             // A leader's followers cannot fetch past a corrupt batch, so it would never be committed.
             boolean uncommitted = partition.replica().isLeader() && offset >= committed;
-            held = partition.log().hold(offset, uncommitted ? partition.log().logEndOffset() : committed);
+            long limit = uncommitted ? partition.log().logEndOffset() : committed;
+            held = reader.look(() -> partition.log().hold(offset, limit));
+        } catch (ColdRead cold) {
+            prefetching.add(key);
+            shard.disk().bring(cold, () -> {
+                if (prefetching.remove(key)) {
+                    begin(partition, offset, reader);
+                }
+            });
+            return;
         } catch (LogException e) {
             shard.disk().logFailed(partition, e);
             return;
@@ -78,6 +96,7 @@ public final class Repairs {
 
     /** A partition has left: nothing more is to be known of it. */
     public void forget(PartitionKey key) {
+        prefetching.remove(key);
         notBefore.remove(key);
     }
 

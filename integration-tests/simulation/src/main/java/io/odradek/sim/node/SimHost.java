@@ -50,7 +50,7 @@ public final class SimHost {
     private static final HostLimits LIMITS = new HostLimits(36, 256 << 10);
 
     /** The methods in which a shard still waits for the disk. Each follows a failure. */
-    private static final Set<String> MAY_WAIT = Set.of("truncateTo", "rebuild", "damaged");
+    private static final Set<String> MAY_WAIT = Set.of("truncateTo", "rebuild");
 
     private final World world;
     private final HostPlan plan;
