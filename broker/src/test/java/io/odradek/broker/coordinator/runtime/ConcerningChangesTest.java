@@ -19,9 +19,9 @@ final class ConcerningChangesTest {
     }
 
     @Test
-    void ofAllConfigsOnlyThoseOfGroupsConcernACoordinator() {
+    void ofAllConfigsOnlyThoseOfGroupsAndBrokersConcernACoordinator() {
         assertTrue(concerns(ConfigResource.group("readers"), "consumer.session.timeout.ms"));
         assertFalse(concerns(ConfigResource.topic("orders"), "retention.ms"));
-        assertFalse(concerns(ConfigResource.broker(1), "max.connections"));
+        assertTrue(concerns(ConfigResource.broker(1), "group.consumer.assignment.interval.ms"));
     }
 }
