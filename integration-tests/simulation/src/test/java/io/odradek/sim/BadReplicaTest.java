@@ -23,6 +23,7 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,27 @@ final class BadReplicaTest {
         }
         cluster.hosts.get(2).start();
         cluster.awaitInSync();
+        cluster.verify(AT);
+    }
+
+    @Test
+    void emptiedCheckpointsAreNotTakenForADowngrade() {
+        var cluster = filled(3, Map.of(), Bugs.NONE);
+        SimHost leader = cluster.replicas(AT).getFirst();
+        cluster.shutDown(Shutdown.CLEAN_STOP);
+        for (Target target : List.of(Target.WATERMARKS, Target.RECOVERY_POINTS)) {
+            FileHarm.EMPTIED.apply(leader, target.find(leader.disk(), AT).orElseThrow(), leader.disk(), cluster.random);
+        }
+        delete(cluster, leader, Target.OLDEST_SEGMENT);
+        cluster.hosts.forEach(SimHost::start);
+        cluster.awaitInSync();
+        assertEquals(
+                1,
+                requireNonNull(leader.broker())
+                        .replicas()
+                        .integrityStats()
+                        .detected()
+                        .sum());
         cluster.verify(AT);
     }
 

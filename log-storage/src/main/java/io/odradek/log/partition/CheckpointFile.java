@@ -62,17 +62,18 @@ public final class CheckpointFile {
         return offsets;
     }
 
-    /** Whether the file exists and was not written by {@link #writeWithChecksum}. */
+    /** Whether the file has entries and was not written by {@link #writeWithChecksum}. Throws like {@link #read}. */
     public boolean lacksChecksum() throws IOException {
         return WholeFile.read(disk, path, MAX_BYTES)
-                .filter(bytes -> StandardCharsets.UTF_8
-                                .decode(bytes)
-                                .toString()
-                                .lines()
-                                .filter(line -> line.startsWith(CHECKSUM))
-                                .count()
-                        < 2)
-                .isPresent();
+                        .filter(bytes -> StandardCharsets.UTF_8
+                                        .decode(bytes)
+                                        .toString()
+                                        .lines()
+                                        .filter(line -> line.startsWith(CHECKSUM))
+                                        .count()
+                                < 2)
+                        .isPresent()
+                && !read().isEmpty();
     }
 
     public void write(Map<Partition, Long> offsets) throws IOException {
