@@ -52,7 +52,7 @@ public final class ShareKeys {
             PREFIX + "max.delayed.records",
             500_000,
             0,
-            "Odradek's own. How many records with a delivery.time header a broker passes over at a time, for about 40 bytes of heap"
+            "Odradek's own. How many records with a delivery.time header a broker can defer at a time, for about 40 bytes of heap"
                     + " each. Beyond it, a partition waits at its next such record. It keeps as many ready as a follower.");
     public static final ConfigKey<Integer> STANDBY_MIN = ofInt(
             PREFIX + "standby.min.records",

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * As long as one process holds a replica, and never beyond the end of its log. A replica that is
- * moved away and comes back begins anew. So does a follower whose log, when it was opened, ended below what all replicas had compacted.
+ * moved away and comes back starts again. So does a follower whose log, when it was opened, ended below what all replicas had compacted.
  */
 public final class WatermarkNeverFalls implements ClusterChecker {
     private final IdentityHashMap<PartitionLog, Long> watermarks = new IdentityHashMap<>();
