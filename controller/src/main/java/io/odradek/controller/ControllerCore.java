@@ -107,6 +107,14 @@ public final class ControllerCore {
         return loop.active();
     }
 
+    /**
+     * Whether the cluster is known to be at {@code security.version} 0: by the log on disk from {@link #open} on, and later by
+     * what is committed. From any thread.
+     */
+    public boolean isSecurityLegacy() {
+        return loop.isSecurityLegacy();
+    }
+
     /** What this node knows to be committed. */
     public ClusterImage committed() {
         return loop.committed();

@@ -20,7 +20,9 @@ public final class FeatureLevels {
             "streams.version", new Range(0, 1),
             // 2: partitions join a transaction by being written to, and every end has a new epoch (KIP-890).
             "transaction.version", new Range(0, 2),
-            "eligible.leader.replicas.version", new Range(0, 1)));
+            "eligible.leader.replicas.version", new Range(0, 1),
+            // Odradek's own: see SecurityLevel.
+            "security.version", new Range(0, SecurityLevel.STRICT)));
 
     public static boolean refusesConsumerGroups(ClusterImage image) {
         return isKnownToBeOff(image, "group.version");

@@ -21,6 +21,7 @@ import io.odradek.raft.RaftStatus;
 import io.odradek.raft.StateMachine;
 import io.odradek.wire.control.metadata.Answered;
 import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +54,7 @@ public final class ControllerLoop implements StateMachine {
     private final Feed feed;
     private final Pending pending = new Pending();
     private final HistoryGuard history = new HistoryGuard();
+    private final SecurityLevelTracker securityLevel = new SecurityLevelTracker();
     private final OnceOnly once;
     private final KnownToAll known;
     private final List<LeadershipListener> listeners = new ArrayList<>();
@@ -109,6 +111,11 @@ public final class ControllerLoop implements StateMachine {
 
     public HistoryGuard history() {
         return history;
+    }
+
+    /** Whether the cluster is known to be at {@code security.version} 0. From any thread. */
+    public boolean isSecurityLegacy() {
+        return securityLevel.isLegacy();
     }
 
     public boolean active() {
@@ -370,6 +377,7 @@ public final class ControllerLoop implements StateMachine {
             committed = next;
         }
         history.applied(committed);
+        securityLevel.applied(committed);
         once.committed(batch.getAnsweredList());
         if (batch.getAnsweredCount() > 0) {
             known.awaits(index);
@@ -450,7 +458,9 @@ public final class ControllerLoop implements StateMachine {
 
     @Override
     public boolean inspect(long index, byte[] content, boolean snapshot) {
-        return history.inspect(index, parse(index, content).getRecordsList(), snapshot);
+        List<MetadataRecord> records = parse(index, content).getRecordsList();
+        boolean levelOpen = securityLevel.inspect(index, records);
+        return history.inspect(index, records, snapshot) || levelOpen;
     }
 
     @Override
@@ -469,6 +479,7 @@ public final class ControllerLoop implements StateMachine {
         builder.replay(whole.getRecordsList());
         committed = builder.build(index, entryTerm);
         history.applied(committed);
+        securityLevel.applied(committed);
         once.restore(whole.getAnsweredList());
         feed.restored(committed);
     }

@@ -5,6 +5,7 @@ import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
+import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.record.Records;
 import io.odradek.wire.control.metadata.MetadataBatch;
@@ -12,6 +13,7 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -68,8 +70,10 @@ final class Bootstrap {
         records.add(Records.cluster(view.settings().clusterId()));
         records.add(MetadataHistory.record(
                 new UUID(view.random().nextLong(), view.random().nextLong())));
-        new TreeMap<>(view.settings().features())
-                .forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
+        Map<String, Integer> features = new TreeMap<>(view.settings().features());
+        // Not a setting, so that no file, present or missing, can make a new cluster lenient.
+        features.put(SecurityLevel.FEATURE, SecurityLevel.STRICT);
+        features.forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
         // Eligible leader replicas are only true if every broker and controller goes by the same
         // value, so it becomes the cluster's own.
         String minIsr = Integer.toString(view.configs().minInsyncReplicas(""));

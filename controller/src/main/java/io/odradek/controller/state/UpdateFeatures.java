@@ -1,7 +1,11 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.config.AuthorizerKeys;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -28,6 +32,9 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
     /** What other rules rest on; it does not come and go with a level. */
     private static final Set<String> FIXED = Set.of("kraft.version", "eligible.leader.replicas.version");
 
+    /** The UUID version of the incarnation ids of releases 1 and 2. Later brokers use version 8. */
+    private static final int EARLIER_INCARNATION_VERSION = 4;
+
     Decision<ApiError> decide(View view) {
         List<MetadataRecord> records = new ArrayList<>();
         Set<String> names = new HashSet<>();
@@ -39,6 +46,9 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                 int now = view.image().features().getOrDefault(item.name(), 0);
                 validate(item, now);
                 if (item.level() != now) {
+                    if (item.name().equals(SecurityLevel.FEATURE)) {
+                        validateSecurityLevel(item.level(), view.image());
+                    }
                     records.add(ImageRecords.feature(item.name(), item.level()));
                 }
             } catch (Refusal refusal) {
@@ -93,6 +103,28 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                 }
             }
         }
+    }
+
+    private static void validateSecurityLevel(int level, ClusterImage image) throws Refusal {
+        if (level < SecurityLevel.STRICT) {
+            throw invalid(SecurityLevel.FEATURE
+                    + " cannot be lowered. To stop enforcing ACLs on a node, restart it with "
+                    + AuthorizerKeys.AUDIT_ONLY.name() + "=true.");
+        }
+        List<Integer> outdated = image.brokers().values().stream()
+                .filter(UpdateFeatures::runsEarlierRelease)
+                .map(BrokerImage::id)
+                .sorted()
+                .toList();
+        if (!outdated.isEmpty()) {
+            throw invalid(
+                    "Brokers %s run a release that ignores %s. Upgrade them first, or remove those that are gone with kafka-cluster.sh unregister."
+                            .formatted(outdated, SecurityLevel.FEATURE));
+        }
+    }
+
+    private static boolean runsEarlierRelease(BrokerImage broker) {
+        return !broker.isAwaitedFromImport() && broker.incarnationId().version() == EARLIER_INCARNATION_VERSION;
     }
 
     private static Refusal invalid(String message) {

@@ -17,6 +17,9 @@ final class Features {
     static final String METADATA_VERSION = "metadata.version";
     static final String KRAFT_VERSION = "kraft.version";
 
+    /** Odradek's own. A new cluster always has level 1. */
+    static final String SECURITY_VERSION = "security.version";
+
     /** The features that a new cluster can start with at any level. */
     static final List<String> SELECTABLE =
             List.of("group.version", "share.version", "streams.version", "transaction.version");
@@ -129,6 +132,13 @@ final class Features {
                 metadataLevel(level);
                 return;
             }
+            if (name.equals(SECURITY_VERSION)) {
+                if (level != 1) {
+                    throw new Failure(
+                            "A new cluster always has security.version=1. To introduce ACLs gradually, set authorizer.audit.only=true.");
+                }
+                return;
+            }
             Feature feature = feature(name)
                     .orElseThrow(() -> new Failure(
                             "Unsupported feature: %s. Supported features are: %s".formatted(name, featureNames())));
@@ -146,6 +156,9 @@ final class Features {
         if (name.equals(METADATA_VERSION)) {
             return "%s (%s) has no dependencies."
                     .formatted(shown, metadataLevel(level).name());
+        }
+        if (name.equals(SECURITY_VERSION) && level <= 1) {
+            return shown + " has no dependencies.";
         }
         Feature feature = feature(name).orElseThrow(() -> new Failure("Unknown feature: " + name));
         requireLevel(feature, level);
