@@ -6,7 +6,9 @@ import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ConfigKey.Trait;
 import io.odradek.controller.image.config.ForeignKeys;
 import io.odradek.controller.image.config.NodeKeys;
+import io.odradek.controller.image.config.PluginKeys;
 import io.odradek.controller.image.config.SecurityKeys;
+import io.odradek.wire.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,18 +26,24 @@ import org.jspecify.annotations.Nullable;
  * from several keys together is told by {@link NodePlan}.
  */
 public final class BrokerConfig {
+    private final Map<String, String> originals;
     private final Map<String, String> given;
     private final Map<String, Object> values;
     private final ListenerKeys ofListeners;
     private final Set<String> foreign;
     private final List<String> warnings;
+    private final @Nullable Plugins plugins;
 
     private BrokerConfig(
+            Map<String, String> originals,
             Map<String, String> given,
             Map<String, Object> values,
             ListenerKeys ofListeners,
             Set<String> foreign,
-            List<String> warnings) {
+            List<String> warnings,
+            @Nullable Plugins plugins) {
+        this.originals = Map.copyOf(originals);
+        this.plugins = plugins;
         this.ofListeners = ofListeners;
         this.given = Collections.unmodifiableMap(given);
         this.values = values;
@@ -58,7 +66,7 @@ public final class BrokerConfig {
             String name = entry.getKey();
             @Nullable ConfigKey<?> key = BrokerKeys.find(name);
             if (key == null) {
-                if (!ListenerKeys.isOne(name)) {
+                if (!ListenerKeys.isOne(name) && !PluginKeys.isOfListener(name)) {
                     foreign.add(name);
                 }
                 continue;
@@ -84,7 +92,31 @@ public final class BrokerConfig {
         if (!SecurityKeys.AUTHORIZER.in(given).isEmpty() && !SecurityKeys.enforcesAcls(given)) {
             warnings.add(SecurityKeys.NOT_ENFORCED);
         }
-        return new BrokerConfig(given, values, new ListenerKeys(properties), foreign, warnings);
+        @Nullable Plugins plugins = PluginKeys.named(properties).isEmpty() ? Plugins.NONE : null;
+        return new BrokerConfig(properties, given, values, new ListenerKeys(properties), foreign, warnings, plugins);
+    }
+
+    /** The same configuration, with the host of the plug-ins that it names. */
+    public BrokerConfig withPlugins(Plugins host) {
+        return new BrokerConfig(originals, given, values, ofListeners, foreign, warnings, host);
+    }
+
+    /**
+     * The plug-ins that this configuration names.
+     *
+     * @throws ConfigException if it names some and {@link #withPlugins} was not called, so that none is ever skipped
+     */
+    public Plugins plugins() {
+        if (plugins == null) {
+            throw new ConfigException("%s names a plug-in, but this process does not host plug-ins."
+                    .formatted(PluginKeys.named(originals).firstKey()));
+        }
+        return plugins;
+    }
+
+    /** Every key as it was written, undeclared ones and secrets included. */
+    public Map<String, String> originals() {
+        return originals;
     }
 
     private static String defaultInstead(ConfigKey<?> key) {

@@ -45,6 +45,7 @@ public final class BrokerKeys {
         chapters.put("Access", SecurityKeys.ALL);
         chapters.put("Access by tokens (OAUTHBEARER)", BearerKeys.ALL);
         chapters.put("TLS", TlsKeys.ALL);
+        chapters.put("Plug-ins", PluginKeys.ALL);
         chapters.put("Quotas of clients", QuotaKeys.ALL);
         chapters.put("Limits on what clients create", LimitKeys.ALL);
         chapters.put("Logs", LogKeys.ALL);

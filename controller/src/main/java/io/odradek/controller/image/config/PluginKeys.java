@@ -1,0 +1,118 @@
+package io.odradek.controller.image.config;
+
+import static io.odradek.controller.image.config.ConfigKey.key;
+import static io.odradek.controller.image.config.ConfigKey.ofInt;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Keys that name plug-in classes. They are read from the static configuration only. */
+public final class PluginKeys {
+    private PluginKeys() {}
+
+    public static final String AUTHORIZER = "authorizer.class.name";
+    public static final String CALLBACK_HANDLER = "sasl.server.callback.handler.class";
+
+    private static final String SECURITY = "org.apache.kafka.common.security.";
+    private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+    private static final String DEFAULT_BUILDER = SECURITY + "authenticator.DefaultKafkaPrincipalBuilder";
+
+    /** Apache Kafka's handlers whose behaviour the built-in mechanisms have. */
+    private static final Set<String> BUILT_IN_HANDLERS = Set.of(
+            SECURITY + "plain.internals.PlainServerCallbackHandler",
+            SECURITY + "scram.internals.ScramServerCallbackHandler",
+            SECURITY + "authenticator.SaslServerCallbackHandler",
+            SECURITY + "oauthbearer.OAuthBearerValidatorCallbackHandler",
+            SECURITY + "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
+            SECURITY + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler");
+
+    private static final Pattern CLASS_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.]*");
+    private static final Pattern LISTENER_BUILDER =
+            Pattern.compile("listener\\.name\\.[^.]+\\.principal\\.builder\\.class", Pattern.CASE_INSENSITIVE);
+    private static final Pattern LISTENER_HANDLER = Pattern.compile(
+            "listener\\.name\\.[^.]+\\.[^.]+\\." + Pattern.quote(CALLBACK_HANDLER), Pattern.CASE_INSENSITIVE);
+
+    public static final ConfigKey<String> PRINCIPAL_BUILDER = ofClass(
+            "principal.builder.class",
+            ConfigType.CLASS,
+            DEFAULT_BUILDER,
+            "A KafkaPrincipalBuilder that derives the principal of each connection. For one listener, listener.name.NAME.principal.builder.class.");
+    public static final ConfigKey<String> CREATE_TOPIC_POLICY = ofClass(
+            "create.topic.policy.class.name",
+            ConfigType.CLASS,
+            null,
+            "A CreateTopicPolicy that the active controller applies to every new topic. Set it on all controllers.");
+    public static final ConfigKey<String> ALTER_CONFIG_POLICY = ofClass(
+            "alter.config.policy.class.name",
+            ConfigType.CLASS,
+            null,
+            "An AlterConfigPolicy that the active controller applies to every config change. Set it on all controllers.");
+    public static final ConfigKey<Integer> TIMEOUT_MS = ofInt(
+                    "plugin.timeout.ms",
+                    10_000,
+                    1,
+                    "Odradek's own: a call to a plug-in that takes longer, including its time in the queue, is denied.")
+            .vital()
+            .with(ConfigKey.Trait.OWN);
+    public static final ConfigKey<Integer> THREADS = ofInt(
+                    "plugin.threads", 8, 1, 1024, "Odradek's own: the most threads that call one plug-in at a time.")
+            .with(ConfigKey.Trait.OWN);
+
+    static final List<ConfigKey<?>> ALL =
+            List.of(PRINCIPAL_BUILDER, CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY, TIMEOUT_MS, THREADS);
+
+    /** Whether {@code name} is a principal builder or callback handler key with a listener prefix. */
+    public static boolean isOfListener(String name) {
+        return name.regionMatches(true, name.length() - 6, ".class", 0, 6)
+                && (LISTENER_BUILDER.matcher(name).matches()
+                        || LISTENER_HANDLER.matcher(name).matches());
+    }
+
+    /** The keys of {@code properties} that name a class that is not built in, each with that class. */
+    public static SortedMap<String, String> named(Map<String, String> properties) {
+        SortedMap<String, String> classes = new TreeMap<>();
+        properties.forEach((name, text) -> {
+            boolean namesClass = name.equals(AUTHORIZER)
+                    || name.equals(PRINCIPAL_BUILDER.name())
+                    || name.equals(CREATE_TOPIC_POLICY.name())
+                    || name.equals(ALTER_CONFIG_POLICY.name())
+                    || isOfListener(name);
+            if (namesClass && !isBuiltIn(name, Texts.bare(text))) {
+                classes.put(name, Texts.bare(text));
+            }
+        });
+        return Collections.unmodifiableSortedMap(classes);
+    }
+
+    private static boolean isBuiltIn(String key, String className) {
+        if (className.isEmpty()) {
+            return true;
+        } else if (key.equals(AUTHORIZER)) {
+            return className.equals(STANDARD_AUTHORIZER);
+        } else if (LISTENER_HANDLER.matcher(key).matches()) {
+            return BUILT_IN_HANDLERS.contains(className);
+        }
+        return className.equals(DEFAULT_BUILDER)
+                && (key.equals(PRINCIPAL_BUILDER.name())
+                        || LISTENER_BUILDER.matcher(key).matches());
+    }
+
+    /** A key whose value is a class name, or empty. */
+    static ConfigKey<String> ofClass(String name, ConfigType type, @Nullable String byDefault, String doc) {
+        return key(name, type, byDefault, new ValueRule<>("a class name", PluginKeys::className, text -> text), doc)
+                .vital();
+    }
+
+    private static String className(String text) {
+        if (!CLASS_NAME.matcher(text).matches()) {
+            throw new IllegalArgumentException("it must be a fully qualified class name.");
+        }
+        return text;
+    }
+}
