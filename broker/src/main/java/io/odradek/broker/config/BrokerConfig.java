@@ -7,7 +7,6 @@ import io.odradek.controller.image.config.ConfigKey.Trait;
 import io.odradek.controller.image.config.ForeignKeys;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.PluginKeys;
-import io.odradek.controller.image.config.SecurityKeys;
 import io.odradek.wire.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,9 +87,6 @@ public final class BrokerConfig {
         idle.addAll(foreign);
         if (!idle.isEmpty()) {
             warnings.add(ForeignKeys.warning(idle));
-        }
-        if (!SecurityKeys.AUTHORIZER.in(given).isEmpty() && !SecurityKeys.enforcesAcls(given)) {
-            warnings.add(SecurityKeys.NOT_ENFORCED);
         }
         @Nullable Plugins plugins = PluginKeys.named(properties).isEmpty() ? Plugins.NONE : null;
         return new BrokerConfig(properties, given, values, new ListenerKeys(properties), foreign, warnings, plugins);

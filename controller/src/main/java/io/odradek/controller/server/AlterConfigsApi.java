@@ -2,6 +2,7 @@ package io.odradek.controller.server;
 
 import io.odradek.controller.state.AlterConfigs;
 import io.odradek.controller.state.ControllerState;
+import io.odradek.controller.state.PolicyVerdicts;
 import io.odradek.wire.message.AlterConfigsRequest;
 import io.odradek.wire.message.AlterConfigsResponse;
 import io.odradek.wire.message.AlterConfigsResponse.AlterConfigsResourceResponse;
@@ -12,6 +13,10 @@ final class AlterConfigsApi {
     private AlterConfigsApi() {}
 
     static Forwarding.Call<List<AlterConfigs.Result>> call(AlterConfigsRequest request) {
+        return call(request, PolicyVerdicts.withoutPolicies());
+    }
+
+    static Forwarding.Call<List<AlterConfigs.Result>> call(AlterConfigsRequest request, PolicyVerdicts policies) {
         ConfigResources resources = new ConfigResources();
         for (var resource : request.resources()) {
             resources.add(
@@ -22,7 +27,8 @@ final class AlterConfigsApi {
                             .toList());
         }
         return new Forwarding.Call<>(
-                ControllerState.alterConfigs(new AlterConfigs(resources.items(), true, request.validateOnly())),
+                ControllerState.alterConfigs(
+                        new AlterConfigs(resources.items(), true, request.validateOnly()), policies),
                 results -> AlterConfigsResponse.builder()
                         .responses(resources.responses(
                                 results,

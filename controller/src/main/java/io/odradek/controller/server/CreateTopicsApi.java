@@ -5,6 +5,7 @@ import io.odradek.controller.state.ConfigValue;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.CreateTopics;
+import io.odradek.controller.state.PolicyVerdicts;
 import io.odradek.controller.state.ShownConfigs;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreateTopicsRequest;
@@ -57,9 +58,19 @@ final class CreateTopicsApi {
      * @param loop knows the configs of topics, which are not kept for those who ask again
      */
     static Forwarding.Call<List<CreateTopics.Result>> call(CreateTopicsRequest request, ControllerLoop loop) {
+        return call(request, loop, PolicyVerdicts.withoutPolicies());
+    }
+
+    static Forwarding.Call<List<CreateTopics.Result>> call(
+            CreateTopicsRequest request, ControllerLoop loop, PolicyVerdicts policies) {
         return new Forwarding.Call<>(
-                ControllerState.createTopics(new CreateTopics(
-                        request.topics().stream().map(CreateTopicsApi::topic).toList(), request.validateOnly())),
+                ControllerState.createTopics(
+                        new CreateTopics(
+                                request.topics().stream()
+                                        .map(CreateTopicsApi::topic)
+                                        .toList(),
+                                request.validateOnly()),
+                        policies),
                 results -> response(results, shared()),
                 results -> response(results, _ -> List.of()),
                 kept -> whole((CreateTopicsResponse) kept, loop));

@@ -2,6 +2,7 @@ package io.odradek.controller.server;
 
 import io.odradek.controller.state.AlterConfigs;
 import io.odradek.controller.state.ControllerState;
+import io.odradek.controller.state.PolicyVerdicts;
 import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.message.IncrementalAlterConfigsRequest;
 import io.odradek.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -13,6 +14,11 @@ final class IncrementalAlterConfigsApi {
     private IncrementalAlterConfigsApi() {}
 
     static Forwarding.Call<List<AlterConfigs.Result>> call(IncrementalAlterConfigsRequest request) {
+        return call(request, PolicyVerdicts.withoutPolicies());
+    }
+
+    static Forwarding.Call<List<AlterConfigs.Result>> call(
+            IncrementalAlterConfigsRequest request, PolicyVerdicts policies) {
         ConfigResources resources = new ConfigResources();
         for (var resource : request.resources()) {
             resources.add(
@@ -23,7 +29,8 @@ final class IncrementalAlterConfigsApi {
                             .toList());
         }
         return new Forwarding.Call<>(
-                ControllerState.alterConfigs(new AlterConfigs(resources.items(), false, request.validateOnly())),
+                ControllerState.alterConfigs(
+                        new AlterConfigs(resources.items(), false, request.validateOnly()), policies),
                 results -> IncrementalAlterConfigsResponse.builder()
                         .responses(resources.responses(
                                 results,

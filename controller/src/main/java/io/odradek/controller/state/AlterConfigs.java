@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
 
     public record Result(ConfigResource resource, ApiError error) {}
 
-    Decision<List<Result>> decide(View view) {
+    Decision<List<Result>> decide(View view, PolicyVerdicts policies) {
         Draft draft = new Draft(view.image());
         Set<ConfigResource> seen = new HashSet<>();
         List<Result> results = new ArrayList<>();
@@ -52,7 +53,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                             ErrorCode.INVALID_REQUEST,
                             "Resource '" + item.resource().name() + "' is named twice.");
                 }
-                draft.addAll(alter(view, draft, item));
+                draft.addAll(alter(view, draft, item, policies));
                 results.add(new Result(item.resource(), ApiError.NONE));
             } catch (Refusal refusal) {
                 results.add(new Result(item.resource(), refusal.error()));
@@ -62,7 +63,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         return validateOnly ? Decision.reply(results) : Decision.of(draft.records(), results);
     }
 
-    private List<MetadataRecord> alter(View view, Draft draft, Item item) throws Refusal {
+    private List<MetadataRecord> alter(View view, Draft draft, Item item, PolicyVerdicts policies) throws Refusal {
         ConfigResource resource = item.resource();
         Map<String, String> before = draft.image().configsOf(resource);
         Map<String, String> after = replaceAll ? new HashMap<>() : new HashMap<>(before);
@@ -92,6 +93,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             case GROUP -> ConfigRules.validateGroup(after, view.settings().staticConfigs());
             case CLIENT_METRICS -> {}
         }
+        policies.check(resource, changed(resource, keys, before, after));
         List<MetadataRecord> records = new ArrayList<>();
         Set<String> all = new LinkedHashSet<>(before.keySet());
         all.addAll(after.keySet());
@@ -102,6 +104,21 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             }
         }
         return records;
+    }
+
+    /**
+     * What a policy sees, as in Apache Kafka: the keys that the request names, with their resulting values. Unchanged ones
+     * are left out, except for brokers.
+     */
+    private static Map<String, @Nullable String> changed(
+            ConfigResource resource, Set<String> named, Map<String, String> before, Map<String, String> after) {
+        Map<String, @Nullable String> changed = new HashMap<>();
+        for (String key : named) {
+            if (resource.type() == ConfigResource.Type.BROKER || !Objects.equals(before.get(key), after.get(key))) {
+                changed.put(key, after.get(key));
+            }
+        }
+        return changed;
     }
 
     private static void exists(View view, ConfigResource resource) throws Refusal {

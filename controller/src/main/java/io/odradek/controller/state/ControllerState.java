@@ -126,7 +126,11 @@ public final class ControllerState {
     }
 
     public static Command<List<CreateTopics.Result>> createTopics(CreateTopics request) {
-        return (state, now, next) -> request.decide(state.view(now, next));
+        return createTopics(request, PolicyVerdicts.withoutPolicies());
+    }
+
+    public static Command<List<CreateTopics.Result>> createTopics(CreateTopics request, PolicyVerdicts policies) {
+        return (state, now, next) -> request.decide(state.view(now, next), policies);
     }
 
     public static Command<List<DeleteTopics.Result>> deleteTopics(DeleteTopics request) {
@@ -138,7 +142,11 @@ public final class ControllerState {
     }
 
     public static Command<List<AlterConfigs.Result>> alterConfigs(AlterConfigs request) {
-        return (state, now, next) -> request.decide(state.view(now, next));
+        return alterConfigs(request, PolicyVerdicts.withoutPolicies());
+    }
+
+    public static Command<List<AlterConfigs.Result>> alterConfigs(AlterConfigs request, PolicyVerdicts policies) {
+        return (state, now, next) -> request.decide(state.view(now, next), policies);
     }
 
     public static Command<List<ElectLeaders.Result>> electLeaders(ElectLeaders request) {

@@ -10,6 +10,7 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.controller.record.Records;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.plugin.PolicyPlugin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +46,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
     public record Result(
             String name, UUID id, ApiError error, int partitions, int replicationFactor, List<ConfigValue> configs) {}
 
-    Decision<List<Result>> decide(View view) {
+    Decision<List<Result>> decide(View view, PolicyVerdicts policies) {
         Draft draft = new Draft(view.image());
         NewHomes homes = new NewHomes(view);
         PartitionLimit limit = new PartitionLimit(view);
@@ -73,6 +74,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                         limit,
                         names,
                         shown,
+                        policies,
                         topic,
                         ControllerSettings.PARTITIONS_PER_REQUEST_MAX - partitions);
                 partitions += result.partitions();
@@ -95,6 +97,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
             PartitionLimit limit,
             TopicNames names,
             ShownConfigs shown,
+            PolicyVerdicts policies,
             NewTopic topic,
             int partitionsLeft)
             throws Refusal {
@@ -106,6 +109,11 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
         }
         ConfigRules.validateTopic(topic.name(), configs);
         List<List<Integer>> replicas = replicas(view, topic, partitionsLeft);
+        if (!configs.isEmpty()) {
+            // As in Apache Kafka, AlterConfigPolicy also covers the configs that a topic is created with.
+            policies.check(resource, configs);
+        }
+        policies.check(forPolicy(topic, replicas, configs));
         // Groups and transactions must work in a cluster that is at the limit.
         if (!CoordinatorTopics.has(topic.name())) {
             limit.reserve(replicas);
@@ -126,6 +134,18 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                 replicas.size(),
                 replicas.getFirst().size(),
                 shown.of(topic.name(), draft.image()));
+    }
+
+    /** The request as a policy sees it: with the defaults filled in, or with the caller's assignments. */
+    private static PolicyPlugin.NewTopic forPolicy(
+            NewTopic topic, List<List<Integer>> replicas, Map<String, String> configs) {
+        if (topic.assignments().isEmpty()) {
+            return new PolicyPlugin.NewTopic(
+                    topic.name(), replicas.size(), (short) replicas.getFirst().size(), null, Map.copyOf(configs));
+        }
+        Map<Integer, List<Integer>> assignments = new HashMap<>();
+        topic.assignments().forEach(one -> assignments.put(one.partition(), List.copyOf(one.brokers())));
+        return new PolicyPlugin.NewTopic(topic.name(), null, null, Map.copyOf(assignments), Map.copyOf(configs));
     }
 
     private static List<List<Integer>> replicas(View view, NewTopic topic, int partitionsLeft) throws Refusal {
