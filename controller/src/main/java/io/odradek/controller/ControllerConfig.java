@@ -5,6 +5,7 @@ import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;
 import io.odradek.controller.image.config.NodeKeys;
+import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.Patience;
 import io.odradek.log.dir.InitialFeatures;
@@ -39,6 +40,7 @@ import java.util.TreeMap;
  * @param users who may authenticate by SCRAM when the cluster begins
  * @param imported a {@code MetadataBatch} that the cluster begins with; empty unless it was imported
  * @param initialFeatures the feature levels that a new cluster has instead of the defaults
+ * @param checks the authorizer and the policies for forwarded requests
  */
 public record ControllerConfig(
         int nodeId,
@@ -52,13 +54,44 @@ public record ControllerConfig(
         Map<String, String> staticConfigs,
         InitialUsers users,
         ByteString imported,
-        InitialFeatures initialFeatures) {
+        InitialFeatures initialFeatures,
+        ForwardChecks checks) {
 
     /** For followers that lag a little: this part of what lies between two snapshots. */
     private static final int RETAINED_PART = 5;
 
     public ControllerConfig {
         staticConfigs = Collections.unmodifiableMap(new TreeMap<>(staticConfigs));
+    }
+
+    /** Without an authorizer or policies. */
+    public ControllerConfig(
+            int nodeId,
+            String clusterId,
+            String listenHost,
+            int listenPort,
+            QuorumConfig quorum,
+            Path metadataDir,
+            long electionTimeoutMs,
+            Patience patience,
+            Map<String, String> staticConfigs,
+            InitialUsers users,
+            ByteString imported,
+            InitialFeatures initialFeatures) {
+        this(
+                nodeId,
+                clusterId,
+                listenHost,
+                listenPort,
+                quorum,
+                metadataDir,
+                electionTimeoutMs,
+                patience,
+                staticConfigs,
+                users,
+                imported,
+                initialFeatures,
+                ForwardChecks.NONE);
     }
 
     /** With the default feature levels. */

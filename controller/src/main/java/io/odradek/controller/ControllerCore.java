@@ -82,6 +82,7 @@ public final class ControllerCore {
                         ground.fatal()),
                 trace);
         loop.attach(raft);
+        loop.checkForwardedRequests(config.checks());
         return new ControllerCore(
                 loop,
                 raft,
@@ -115,7 +116,12 @@ public final class ControllerCore {
         return loop.isSecurityLegacy();
     }
 
-    /** What this node knows to be committed. */
+    /** The node that leads the quorum, -1 while none is known. From any thread. */
+    public int leaderId() {
+        return loop.leaderId();
+    }
+
+    /** What this node knows to be committed. From any thread. */
     public ClusterImage committed() {
         return loop.committed();
     }

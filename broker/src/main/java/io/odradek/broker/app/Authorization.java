@@ -10,6 +10,7 @@ import io.odradek.broker.rights.Followers;
 import io.odradek.broker.rights.Guards;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.SecurityKeys;
+import io.odradek.controller.runtime.ForwardChecks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,11 @@ final class Authorization {
     private static final String ANONYMOUS = "ANONYMOUS";
 
     private Authorization() {}
+
+    /** What this node's controller applies to forwarded requests. */
+    static ForwardChecks ofController(BrokerConfig config, NodePlan plan, String clusterId) {
+        return new ForwardChecks(null, config.plugins());
+    }
 
     /**
      * @param brokers the users as whom brokers reach each other; empty where their listener asks nobody

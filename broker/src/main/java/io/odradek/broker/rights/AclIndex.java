@@ -2,6 +2,7 @@ package io.odradek.broker.rights;
 
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AclFilter;
+import io.odradek.wire.api.CidrBlock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -70,7 +71,7 @@ final class AclIndex {
     }
 
     /** What the ACLs say of one operation. */
-    enum Verdict {
+    private enum Verdict {
         ALLOWED,
         DENIED,
         /** No ACL is about the resource. */
@@ -78,6 +79,9 @@ final class AclIndex {
     }
 
     private final Map<Resource, Named> byResource = new EnumMap<>(Resource.class);
+
+    /** The hosts that are ranges. Earlier releases stored malformed ones too; those match no client, as in Apache Kafka. */
+    private final Map<String, CidrBlock> ranges = new HashMap<>();
 
     AclIndex(Collection<Acl> acls) {
         for (Resource resource : Resource.values()) {
@@ -90,7 +94,28 @@ final class AclIndex {
             if (named != null) {
                 named.add(acl);
             }
+            if (CidrBlock.isRange(acl.host())) {
+                ranges.computeIfAbsent(acl.host(), AclIndex::range);
+            }
         }
+    }
+
+    private static @Nullable CidrBlock range(String host) {
+        try {
+            return CidrBlock.parse(host);
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
+    }
+
+    /** @param allowEveryone whether a resource without ACLs is open */
+    boolean allows(String principal, String host, Right right, boolean allowEveryone) {
+        @Nullable String name = right.name();
+        // For any one resource, the empty name finds the wildcard ACLs.
+        Verdict verdict = judge(principal, host, right.operation(), right.resource(), name == null ? "" : name);
+        return verdict == Verdict.ALLOWED
+                || (verdict == Verdict.SILENT && allowEveryone)
+                || (name == null && allowsSome(principal, host, right.operation(), right.resource()));
     }
 
     private Named named(Resource resource) {
@@ -98,7 +123,7 @@ final class AclIndex {
     }
 
     /** As Apache Kafka judges: one that denies is stronger than any that allows. */
-    Verdict judge(String principal, String host, Operation operation, Resource resource, String name) {
+    private Verdict judge(String principal, String host, Operation operation, Resource resource, String name) {
         boolean[] seen = new boolean[2]; // whether there is one, and one that allows
         boolean denied = named(resource).any(name, acl -> {
             seen[0] = true;
@@ -120,13 +145,18 @@ final class AclIndex {
         return seen[0] ? Verdict.DENIED : Verdict.SILENT;
     }
 
-    private static boolean concerns(Acl acl, String principal, String host) {
+    private boolean concerns(Acl acl, String principal, String host) {
         return (acl.principal().equals(principal) || acl.principal().equals(EVERYBODY))
-                && (acl.host().equals(EVERYTHING) || acl.host().equals(host));
+                && (acl.host().equals(EVERYTHING) || acl.host().equals(host) || isInRange(host, acl));
+    }
+
+    private boolean isInRange(String host, Acl acl) {
+        @Nullable CidrBlock range = ranges.get(acl.host());
+        return range != null && range.contains(host);
     }
 
     /** Whether there is a name for which an ACL allows {@code operation} and none denies it (KIP-679). */
-    boolean allowsSome(String principal, String host, Operation operation, Resource resource) {
+    private boolean allowsSome(String principal, String host, Operation operation, Resource resource) {
         Named named = named(resource);
         Predicate<Acl> denies = acl ->
                 acl.permission() == DENY && operation.isForbiddenBy(acl.operation()) && concerns(acl, principal, host);

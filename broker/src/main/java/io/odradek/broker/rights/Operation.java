@@ -46,7 +46,7 @@ enum Operation {
 
     /** For one topic, whichever that is. */
     Right someTopic() {
-        return new Right(this, Resource.TOPIC, Right.SOME);
+        return new Right(this, Resource.TOPIC, null);
     }
 
     Right group(String id) {

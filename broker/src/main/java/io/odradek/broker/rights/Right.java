@@ -7,23 +7,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a request needs.
  *
- * @param name of the resource; {@link #SOME} for one of them, whichever that is
+ * @param name of the resource; null for any one of its type
  * @param refusal what a client hears that lacks it
  * @param instead serves as well
  */
 record Right(
         Operation operation,
         Resource resource,
-        String name,
+        @Nullable String name,
         ErrorCode refusal,
         @Nullable Right instead) {
-    /** No resource has an empty name. */
-    static final String SOME = "";
 
     /** What the cluster's brokers have, and no ACL gives. */
     static final Right OF_BROKERS = new Right(Operation.CLUSTER_ACTION, Resource.CLUSTER, "brokers");
 
-    Right(Operation operation, Resource resource, String name) {
+    Right(Operation operation, Resource resource, @Nullable String name) {
         this(operation, resource, name, resource.refusal(), null);
     }
 
@@ -37,7 +35,7 @@ record Right(
 
     /** Who lacks it, and the command that gives it. */
     String missing(String principal) {
-        String of = resource == Resource.CLUSTER ? "" : " " + quoted(name.equals(SOME) ? "*" : name);
+        String of = resource == Resource.CLUSTER ? "" : " " + quoted(name == null ? "*" : name);
         return "%s may not do that. To allow it: kafka-acls.sh --add --allow-principal %s --operation %s --%s%s"
                 .formatted(ConfigKey.shown(principal), quoted(principal), operation, resource.option(), of);
     }
@@ -51,10 +49,6 @@ record Right(
     public String toString() {
         return resource == Resource.CLUSTER
                 ? operation + " on the cluster"
-                : "%s on %s %s"
-                        .formatted(
-                                operation,
-                                resource.option(),
-                                name.equals(SOME) ? "*" : "'" + ConfigKey.shown(name) + "'");
+                : "%s on %s %s".formatted(operation, resource.option(), name == null ? "*" : AuditText.quoted(name));
     }
 }

@@ -37,7 +37,7 @@ final class Rights {
     }
 
     private boolean allows(Right right) {
-        if (right.resource() == Resource.USER && right.name().equals(principal)) {
+        if (right.resource() == Resource.USER && principal.equals(right.name())) {
             return true; // To everybody his own tokens.
         }
         if (broker && right.operation() == Operation.CLUSTER_ACTION) {
@@ -46,15 +46,7 @@ final class Rights {
         if (right.equals(Right.OF_BROKERS)) {
             return false;
         }
-        return switch (acls.judge(principal, host, right.operation(), right.resource(), right.name())) {
-            case ALLOWED -> true;
-            case DENIED -> isOfSome(right);
-            case SILENT -> policy.openByDefault() || isOfSome(right);
-        };
-    }
-
-    private boolean isOfSome(Right right) {
-        return right.name().equals(Right.SOME) && acls.allowsSome(principal, host, right.operation(), right.resource());
+        return acls.allows(principal, host, right, policy.openByDefault());
     }
 
     /** Those of {@code operations}, bits of Kafka's codes, that it may do (KIP-430). */

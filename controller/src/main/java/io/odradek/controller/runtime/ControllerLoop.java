@@ -59,9 +59,10 @@ public final class ControllerLoop implements StateMachine {
     private final KnownToAll known;
     private final List<LeadershipListener> listeners = new ArrayList<>();
     private @Nullable Raft raft;
-    private ClusterImage committed = ClusterImage.EMPTY;
+    private ForwardChecks checks = ForwardChecks.NONE;
+    private volatile ClusterImage committed = ClusterImage.EMPTY;
     private List<RaftStatus.Voter> voters = List.of();
-    private int leaderId = -1;
+    private volatile int leaderId = -1;
     private int lastLeaderId = -1;
     private int formerLeaderId = -1;
     private int leaderTerm;
@@ -95,6 +96,15 @@ public final class ControllerLoop implements StateMachine {
     /** Ties the knot; before raft starts. */
     public void attach(Raft raftNode) {
         raft = raftNode;
+    }
+
+    /** Call before the control service is created. */
+    public void checkForwardedRequests(ForwardChecks with) {
+        checks = with;
+    }
+
+    public ForwardChecks forwardChecks() {
+        return checks;
     }
 
     public void addListener(LeadershipListener listener) {

@@ -6,7 +6,10 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.controller.runtime.Answer;
 import io.odradek.controller.runtime.Asked;
 import io.odradek.controller.runtime.ControllerLoop;
+import io.odradek.controller.runtime.ForwardAuthorizer;
+import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.state.ControllerState.Command;
+import io.odradek.controller.state.PolicyVerdicts;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.wire.api.ApiKey;
@@ -62,6 +65,8 @@ final class Forwarding {
     private final Raft raft;
     private final String listenerName;
     private final MutationQuota quota;
+    private final PolicyGate policies;
+    private final @Nullable ForwardAuthorizer authorizer;
     private final RaftVoterApis voters;
     private final UpdateRaftVoterApi voterUpdates;
 
@@ -128,11 +133,33 @@ final class Forwarding {
         this.raft = raft;
         this.listenerName = listenerName;
         this.quota = new MutationQuota(shard, loop);
+        ForwardChecks checks = loop.forwardChecks();
+        this.policies = new PolicyGate(shard, loop, checks.plugins());
+        this.authorizer =
+                checks.authorizer() == null ? null : checks.authorizer().create(shard, loop::committed);
         this.voters = new RaftVoterApis(shard, raft, loop.settings().clusterId(), listenerName);
         this.voterUpdates = new UpdateRaftVoterApi(raft, loop.settings().clusterId(), listenerName);
     }
 
     void handle(ForwardRequest request, Consumer<ForwardResponse> respond) {
+        @Nullable ForwardAuthorizer guard = authorizer;
+        if (guard == null) {
+            execute(request, respond);
+            return;
+        }
+        shard.execute(() -> {
+            // Only the active controller of a cluster that has begun has all the ACLs.
+            if (!loop.active()) {
+                respond.accept(notController(loop.leaderId(), loop.leaderTerm()));
+            } else if (loop.committed().clusterId().isEmpty()) {
+                respond.accept(notController(controllers.later()));
+            } else {
+                guard.authorize(request, this::execute, respond);
+            }
+        });
+    }
+
+    private void execute(ForwardRequest request, Consumer<ForwardResponse> respond) {
         short version = (short) request.getApiVersion();
         WireReader in = new WireReader(request.getBody().asReadOnlyByteBuffer());
         try {
@@ -148,7 +175,10 @@ final class Forwarding {
         switch (api) {
             case CREATE_TOPICS -> {
                 var request = CreateTopicsRequest.read(in, version);
-                mutate(asking, CreateTopicsApi.mutation(request, loop.settings()), CreateTopicsApi.call(request, loop));
+                policies.check(
+                        verdicts -> CreateTopicsApi.call(request, loop, verdicts),
+                        call -> mutate(asking, CreateTopicsApi.mutation(request, loop.settings()), call),
+                        answer -> asking.answer(encode(answer, version)));
             }
             case DELETE_TOPICS -> {
                 var request = DeleteTopicsRequest.read(in, version);
@@ -158,9 +188,13 @@ final class Forwarding {
                 var request = CreatePartitionsRequest.read(in, version);
                 mutate(asking, CreatePartitionsApi.mutation(request), CreatePartitionsApi.call(request));
             }
-            case ALTER_CONFIGS -> run(asking, AlterConfigsApi.call(AlterConfigsRequest.read(in, version)));
+            case ALTER_CONFIGS ->
+                runIfAllowed(asking, verdicts -> AlterConfigsApi.call(AlterConfigsRequest.read(in, version), verdicts));
             case INCREMENTAL_ALTER_CONFIGS ->
-                run(asking, IncrementalAlterConfigsApi.call(IncrementalAlterConfigsRequest.read(in, version)));
+                runIfAllowed(
+                        asking,
+                        verdicts -> IncrementalAlterConfigsApi.call(
+                                IncrementalAlterConfigsRequest.read(in, version), verdicts));
             case ALTER_PARTITION_REASSIGNMENTS ->
                 run(asking, AlterPartitionReassignmentsApi.call(AlterPartitionReassignmentsRequest.read(in, version)));
             case ASSIGN_REPLICAS_TO_DIRS ->
@@ -221,6 +255,11 @@ final class Forwarding {
 
     private <R> void run(Asking asking, Call<R> call) {
         shard.execute(() -> submit(asking, call));
+    }
+
+    /** A change of configs, subject to the policy. */
+    private <R> void runIfAllowed(Asking asking, Function<PolicyVerdicts, Call<R>> callWith) {
+        policies.check(callWith, call -> run(asking, call), answer -> asking.answer(encode(answer, asking.version())));
     }
 
     /** A change of topics, unless the client made too many. */

@@ -3,6 +3,8 @@ package io.odradek.controller.state;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.AclFilter;
+import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.wire.api.CidrBlock;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -16,6 +18,9 @@ import java.util.random.RandomGenerator;
 public record CreateAcls(List<Acl> acls) {
     /** Of one request: all its records are one batch. */
     static final int CHANGES_MAX = 10_000;
+
+    /** 4.4-IV1 (KIP-1276). */
+    private static final int CIDR_METADATA_VERSION = 32;
 
     private static final int CLUSTER = 4;
     private static final String CLUSTER_NAME = "kafka-cluster";
@@ -35,6 +40,9 @@ public record CreateAcls(List<Acl> acls) {
         for (Acl acl : acls) {
             try {
                 validate(acl);
+                if (CidrBlock.isRange(acl.host())) {
+                    validateRange(acl.host(), view.image().features().getOrDefault("metadata.version", 0));
+                }
                 if (known.add(acl)) {
                     records.add(AccessRecords.acl(id(view.random()), acl));
                 }
@@ -66,6 +74,19 @@ public record CreateAcls(List<Acl> acls) {
         }
         if (acl.resourceName().length() + acl.principal().length() + acl.host().length() > STRING_MAX) {
             throw invalid("The ACL's texts are too long.");
+        }
+    }
+
+    private static void validateRange(String host, int metadataVersion) throws Refusal {
+        if (metadataVersion < CIDR_METADATA_VERSION) {
+            throw new Refusal(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "An address range as the host of an ACL needs metadata.version 4.4-IV1 or higher. Raise it with kafka-features.sh.");
+        }
+        try {
+            var _ = CidrBlock.parse(host);
+        } catch (IllegalArgumentException e) {
+            throw invalid("Invalid CIDR notation '%s': %s".formatted(ConfigKey.shown(host), e.getMessage()));
         }
     }
 
