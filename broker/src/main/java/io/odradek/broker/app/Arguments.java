@@ -27,7 +27,7 @@ record Arguments(Path file, Map<String, String> properties) {
             throw new StartupException("No configuration file was named. " + USAGE);
         }
         Path file = Path.of(args[0]);
-        Map<String, String> properties = read(file);
+        Properties properties = unresolved(file);
         for (int i = 1; i < args.length; i++) {
             String argument = args[i];
             String pair;
@@ -42,32 +42,46 @@ record Arguments(Path file, Map<String, String> properties) {
             if (equals <= 0) {
                 throw new StartupException("--override needs key=value, but has '%s'.".formatted(pair));
             }
-            properties.put(
+            properties.setProperty(
                     pair.substring(0, equals).strip(),
                     pair.substring(equals + 1).strip());
         }
-        return new Arguments(file, properties);
+        return new Arguments(file, resolved(properties, file));
     }
 
     static Map<String, String> read(Path file) throws StartupException {
-        Properties read;
+        return resolved(unresolved(file), file);
+    }
+
+    private static Properties unresolved(Path file) throws StartupException {
         try {
             ByteBuffer bytes = WholeFile.read(new NioDisk(), file, MAX_BYTES)
                     .orElseThrow(
                             () -> new StartupException("The configuration file %s does not exist.".formatted(file)));
-            read = PropertiesFile.parse(bytes);
-            String providers = read.getProperty(NodeKeys.CONFIG_PROVIDERS.name());
-            ConfigProviders.resolve(read);
-            if (providers != null) {
-                // Resolving removes the key, and DescribeConfigs reports it.
-                read.setProperty(NodeKeys.CONFIG_PROVIDERS.name(), providers);
-            }
+            return PropertiesFile.parse(bytes);
         } catch (IOException e) {
-            throw new StartupException(
-                    "The configuration file %s cannot be read: %s.".formatted(file, e.getMessage()), e);
+            throw unreadable(file, e);
+        }
+    }
+
+    private static Map<String, String> resolved(Properties read, Path file) throws StartupException {
+        String providers = read.getProperty(NodeKeys.CONFIG_PROVIDERS.name());
+        try {
+            ConfigProviders.resolve(read);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+        if (providers != null) {
+            // Resolving removes the key, and DescribeConfigs reports it.
+            read.setProperty(NodeKeys.CONFIG_PROVIDERS.name(), providers);
         }
         Map<String, String> properties = new TreeMap<>();
         read.forEach((key, value) -> properties.put((String) key, ((String) value).strip()));
         return properties;
+    }
+
+    private static StartupException unreadable(Path file, IOException e) {
+        String reason = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
+        return new StartupException("The configuration file %s cannot be read: %s.".formatted(file, reason), e);
     }
 }

@@ -5,6 +5,8 @@ import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.metadata.RegistrationRefusedException;
 import io.odradek.controller.image.config.ConfigException;
+import io.odradek.wire.plugin.PluginException;
+import io.odradek.wire.plugin.Plugins;
 import java.security.Security;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
@@ -32,7 +34,7 @@ public final class Main {
             Arguments arguments = Arguments.parse(args);
             BrokerConfig config = BrokerConfig.of(arguments.properties());
             run(arguments, config);
-        } catch (StartupException | ConfigException e) {
+        } catch (StartupException | ConfigException | PluginException e) {
             fail(String.valueOf(e.getMessage()));
         }
     }
@@ -49,13 +51,15 @@ public final class Main {
         }
     }
 
-    private static void run(Arguments arguments, BrokerConfig config) throws StartupException {
+    private static void run(Arguments arguments, BrokerConfig given) throws StartupException {
         LibraryLog.install();
         LateLog.install(() -> LackOfMemory.listen(Main::end));
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         Logger log = LoggerFactory.getLogger(Main.class);
+        BrokerConfig config;
         Node node;
         try {
+            config = PluginLoader.load(given);
             node = Node.start(config, arguments.file(), Main::halt);
         } finally {
             LateLog.await();
@@ -65,7 +69,8 @@ public final class Main {
         // looks for this line.
         log.info("Node {} runs and joins its cluster.", node.nodeId());
         Runtime.getRuntime()
-                .addShutdownHook(Thread.ofPlatform().name("odradek-shutdown").unstarted(() -> stop(node)));
+                .addShutdownHook(
+                        Thread.ofPlatform().name("odradek-shutdown").unstarted(() -> stop(node, config.plugins())));
         try {
             node.ready().join();
         } catch (CompletionException e) {
@@ -94,9 +99,9 @@ public final class Main {
         }
     }
 
-    private static void stop(Node node) {
+    private static void stop(Node node, Plugins plugins) {
         LoggerFactory.getLogger(Main.class).info("Stopping node {}.", node.nodeId());
-        try {
+        try (plugins) {
             node.close();
         } finally {
             LogManager.shutdown();

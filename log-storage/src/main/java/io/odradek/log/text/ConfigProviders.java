@@ -2,6 +2,7 @@ package io.odradek.log.text;
 
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.WholeFile;
+import io.odradek.log.plugin.PluginClassLoader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -16,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Values that stand elsewhere (KIP-297): {@code ${env:NAME}}, {@code ${file:PATH:KEY}}, {@code
- * ${directory:PATH:FILE}}, where {@code config.providers} names Apache Kafka's own three. No class
- * is ever loaded by name. Stateless.
+ * ${directory:PATH:FILE}}, and those of plug-ins that {@code config.providers} names.
+ * Apache Kafka's own three are built in, and load no class unless they have parameters. Stateless.
  */
 public final class ConfigProviders {
     private static final int BYTES_MAX = 1 << 20;
     private static final String KEY = "config.providers";
+    private static final String ALLOWED_PROPERTY = "org.apache.kafka.automatic.config.providers";
     private static final String PACKAGE = "org.apache.kafka.common.config.provider.";
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^}:]*):(?:([^}]*):)?([^}:]*)}");
 
@@ -37,10 +39,25 @@ public final class ConfigProviders {
     }
 
     static void resolve(Properties properties, UnaryOperator<@Nullable String> environment) throws IOException {
-        Map<String, Provider> providers = providers(properties, environment);
-        if (providers.isEmpty()) {
-            return;
+        Map<String, Provider> providers = new HashMap<>();
+        try {
+            for (String name : properties.getProperty(KEY, "").split(",", -1)) {
+                if (!name.isBlank() && !providers.containsKey(name.strip())) {
+                    providers.put(name.strip(), provider(name.strip(), properties, environment));
+                }
+            }
+            if (!providers.isEmpty()) {
+                properties
+                        .keySet()
+                        .removeIf(key -> key.equals(KEY) || key.toString().startsWith(KEY + "."));
+                substitute(properties, providers);
+            }
+        } finally {
+            providers.values().forEach(Provider::close);
         }
+    }
+
+    private static void substitute(Properties properties, Map<String, Provider> providers) throws IOException {
         for (String key : properties.stringPropertyNames()) {
             Matcher reference = REFERENCE.matcher(properties.getProperty(key));
             StringBuilder value = new StringBuilder();
@@ -59,36 +76,40 @@ public final class ConfigProviders {
             }
             properties.setProperty(key, reference.appendTail(value).toString());
         }
-        properties.keySet().removeIf(key -> key.equals(KEY) || key.toString().startsWith(KEY + "."));
     }
 
     /** Where values are looked up. */
-    private interface Provider {
+    public interface Provider {
+        /**
+         * @throws IOException with a clause that says why there is no value
+         */
         String get(String path, String key) throws IOException;
+
+        default void close() {}
     }
 
-    private static Map<String, Provider> providers(Properties properties, UnaryOperator<@Nullable String> environment)
+    private static Provider provider(String name, Properties properties, UnaryOperator<@Nullable String> environment)
             throws IOException {
-        Map<String, Provider> providers = new HashMap<>();
-        for (String name : List.of(properties.getProperty(KEY, "").split(",", -1))) {
-            if (name.isBlank()) {
-                continue;
-            }
-            String classKey = KEY + "." + name.strip() + ".class";
-            String type = properties.getProperty(classKey, "").strip();
-            providers.put(
-                    name.strip(),
-                    switch (type) {
-                        case PACKAGE + "EnvVarConfigProvider" -> (_, key) -> variable(environment, key);
-                        case PACKAGE + "FileConfigProvider" -> ConfigProviders::inFile;
-                        case PACKAGE + "DirectoryConfigProvider" -> ConfigProviders::inDirectory;
-                        default ->
-                            throw new IOException(
-                                    "%s is '%s', but only EnvVarConfigProvider, FileConfigProvider and DirectoryConfigProvider of %s are known"
-                                            .formatted(classKey, type, PACKAGE.substring(0, PACKAGE.length() - 1)));
-                    });
+        String classKey = KEY + "." + name + ".class";
+        String type = properties.getProperty(classKey, "").strip();
+        if (type.isEmpty()) {
+            throw new IOException("%s lists '%s', but %s is not set".formatted(KEY, name, classKey));
         }
-        return providers;
+        @Nullable String allowed = System.getProperty(ALLOWED_PROPERTY);
+        if (allowed != null && !List.of(allowed.strip().split("\\s*,\\s*", -1)).contains(type)) {
+            throw new IOException("%s is '%s', which the system property %s does not list"
+                    .formatted(classKey, type, ALLOWED_PROPERTY));
+        }
+        Map<String, String> all = new HashMap<>();
+        properties.stringPropertyNames().forEach(key -> all.put(key, properties.getProperty(key)));
+        // The parameters of Apache's providers restrict what may be read, so their own classes apply them.
+        boolean restricted = all.keySet().stream().anyMatch(key -> key.startsWith(KEY + "." + name + ".param."));
+        return switch (restricted ? "" : type) {
+            case PACKAGE + "EnvVarConfigProvider" -> (_, key) -> variable(environment, key);
+            case PACKAGE + "FileConfigProvider" -> ConfigProviders::inFile;
+            case PACKAGE + "DirectoryConfigProvider" -> ConfigProviders::inDirectory;
+            default -> PluginClassLoader.newAdapter("ConfigProviderAdapter", Provider.class, name, all);
+        };
     }
 
     private static String variable(UnaryOperator<@Nullable String> environment, String name) throws IOException {

@@ -96,8 +96,7 @@ final class PropertiesFileTest {
                 "x refers to ${f:/none:a}, but there is no file /none",
                 refusal(provider("f", "File") + "x=${f:/none:a}"));
         assertEquals(
-                "config.providers.v.class is 'com.example.Vault', but only EnvVarConfigProvider, FileConfigProvider and DirectoryConfigProvider of org.apache.kafka.common.config.provider are known",
-                refusal("config.providers=v\nconfig.providers.v.class=com.example.Vault"));
+                "config.providers lists 'v', but config.providers.v.class is not set", refusal("config.providers=v"));
     }
 
     private String refusal(String text) {

@@ -57,15 +57,23 @@ public final class PluginKeys {
                     "plugin.timeout.ms",
                     10_000,
                     1,
-                    "Odradek's own: a call to a plug-in that takes longer, including its time in the queue, is denied.")
+                    "Odradek's own. A call to a plug-in that takes longer, including its time in the queue, is denied.")
+            .vital()
+            .with(ConfigKey.Trait.OWN);
+    public static final ConfigKey<Integer> START_TIMEOUT_MS = ofInt(
+                    "plugin.start.timeout.ms",
+                    60_000,
+                    1,
+                    "Odradek's own. The node does not start if a plug-in takes longer to load, to become ready or to provide a value.")
             .vital()
             .with(ConfigKey.Trait.OWN);
     public static final ConfigKey<Integer> THREADS = ofInt(
-                    "plugin.threads", 8, 1, 1024, "Odradek's own: the most threads that call one plug-in at a time.")
+                    "plugin.threads", 8, 1, 1024, "Odradek's own. The most threads that call one plug-in at a time.")
+            .vital()
             .with(ConfigKey.Trait.OWN);
 
     static final List<ConfigKey<?>> ALL =
-            List.of(PRINCIPAL_BUILDER, CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY, TIMEOUT_MS, THREADS);
+            List.of(PRINCIPAL_BUILDER, CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY, TIMEOUT_MS, START_TIMEOUT_MS, THREADS);
 
     /** Whether {@code name} is a principal builder or callback handler key with a listener prefix. */
     public static boolean isOfListener(String name) {

@@ -1,0 +1,69 @@
+package io.odradek.tools.plugin;
+
+import io.odradek.wire.plugin.AuthorizerPlugin;
+import io.odradek.wire.plugin.AuthorizerPlugin.Requester;
+import java.net.InetAddress;
+import java.util.Collection;
+import java.util.List;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
+
+/** What an authorizer is told about the node and about a request. */
+final class AuthorizerContexts {
+    private AuthorizerContexts() {}
+
+    static AuthorizerServerInfo server(
+            String clusterId, int nodeId, List<AuthorizerPlugin.Endpoint> endpoints, String interBrokerListener) {
+        List<Endpoint> all = endpoints.stream()
+                .map(e ->
+                        new Endpoint(e.listener(), SecurityProtocol.forName(e.securityProtocol()), e.host(), e.port()))
+                .toList();
+        // A controller has no inter-broker listener, and Apache Kafka passes its first endpoint instead.
+        Endpoint interBroker = all.stream()
+                .filter(endpoint -> endpoint.listener().equals(interBrokerListener))
+                .findFirst()
+                .orElseGet(all::getFirst);
+        return new Server(new ClusterResource(clusterId), nodeId, all, interBroker, List.of());
+    }
+
+    static AuthorizableRequestContext request(Requester requester) {
+        KafkaPrincipal principal = requester.principal().original() instanceof KafkaPrincipal original
+                ? original
+                : new KafkaPrincipal(
+                        requester.principal().type(), requester.principal().name());
+        return new Request(
+                requester.listener(),
+                SecurityProtocol.forName(requester.securityProtocol()),
+                principal,
+                requester.clientHost().isEmpty()
+                        ? InetAddress.getLoopbackAddress()
+                        : InetAddress.ofLiteral(requester.clientHost()),
+                requester.apiKey(),
+                requester.apiVersion(),
+                requester.clientId(),
+                requester.correlationId());
+    }
+
+    private record Server(
+            ClusterResource clusterResource,
+            int brokerId,
+            Collection<Endpoint> endpoints,
+            Endpoint interBrokerEndpoint,
+            Collection<String> earlyStartListeners)
+            implements AuthorizerServerInfo {}
+
+    private record Request(
+            String listenerName,
+            SecurityProtocol securityProtocol,
+            KafkaPrincipal principal,
+            InetAddress clientAddress,
+            int requestType,
+            int requestVersion,
+            String clientId,
+            int correlationId)
+            implements AuthorizableRequestContext {}
+}
