@@ -45,13 +45,17 @@ compilers='-XX:MaxInlineLevel=9 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -
 performance=${KAFKA_JVM_PERFORMANCE_OPTS:-$collector $compilers -XX:+UseCompactObjectHeaders -XX:MetaspaceSize=96m -XX:-UsePerfData -Djava.awt.headless=true -Djdk.reflect.useNativeAccessorOnly=true -Dio.netty.leakDetection.level=disabled}
 find_aot server
 find_log_configuration '' "$ODRADEK_HOME/config/${ODRADEK_LOG_CONFIGURATION:-log4j2.xml}" odradek-tools
+# The JVM reads one such file, and the operator's may restrict TLS.
+security_properties=(-Djava.security.properties="$ODRADEK_HOME/config/names.security")
+other_jvm_options
+if [[ "$REPLY ${KAFKA_JMX_OPTS:-}" == *-Djava.security.properties=* ]]; then security_properties=(); fi
 # Options are lists of words.
 # shellcheck disable=SC2046,SC2206,SC2207
 command=("$java" ${KAFKA_HEAP_OPTS:--Xms32m -Xmx1g} $performance -XX:+ExitOnOutOfMemoryError
   "-XX:OnOutOfMemoryError=echo 'This node ends, for its heap is used up: raise -Xmx in KAFKA_HEAP_OPTS.' | tee -a '$logs/server.log'"
   -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-  $(management_module "$java") "${aot_options[@]}" ${KAFKA_GC_LOG_OPTS:-} $(jmx_options) ${KAFKA_JMX_OPTS:-}
-  -Djava.security.properties="$ODRADEK_HOME/config/names.security" -Dodradek.home="$ODRADEK_HOME" -Dkafka.logs.dir="$logs" "${log_options[@]}" ${KAFKA_OPTS:-}
+  $(management_module "$java") "${aot_options[@]}" ${KAFKA_GC_LOG_OPTS:-} $(jmx_options "$java") ${KAFKA_JMX_OPTS:-}
+  "${security_properties[@]}" -Dodradek.home="$ODRADEK_HOME" -Dkafka.logs.dir="$logs" "${log_options[@]}" ${KAFKA_OPTS:-} ${EXTRA_ARGS:+$(extra_properties)}
   -cp "$(server_class_path)$log_jars" io.odradek.broker.app.Main "$config" "$@")
 
 [ "$daemon" = yes ] || exec "${command[@]}"

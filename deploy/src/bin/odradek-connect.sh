@@ -43,8 +43,8 @@ start_worker() {
   # Options are lists of words.
   # shellcheck disable=SC2046,SC2206,SC2207
   local command=("$java" ${KAFKA_HEAP_OPTS:--Xms64m -Xmx2g} ${KAFKA_JVM_PERFORMANCE_OPTS:--XX:+UseSerialGC -Djava.awt.headless=true}
-    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow $(jmx_options)
-    -Dkafka.logs.dir="$logs" ${KAFKA_LOG4J_OPTS:-"-Dlog4j2.configurationFile=$ODRADEK_HOME/config/connect-log4j2.xml"} ${KAFKA_OPTS:-}
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow $(jmx_options "$java") ${KAFKA_JMX_OPTS:-}
+    -Dkafka.logs.dir="$logs" ${KAFKA_LOG4J_OPTS:-"-Dlog4j2.configurationFile=$ODRADEK_HOME/config/connect-log4j2.xml"} ${KAFKA_OPTS:-} ${EXTRA_ARGS:+$(extra_properties)}
     -cp "$jars${CLASSPATH:+:$CLASSPATH}" "$class" "$@")
   if [ "$daemon" = yes ]; then
     nohup "${command[@]}" > "$logs/$name.out" 2>&1 < /dev/null &

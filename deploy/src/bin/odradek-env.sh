@@ -56,15 +56,18 @@ find_java() {
   die "Odradek needs Java $ODRADEK_JAVA_MIN or newer and found none (looked at JAVA_HOME, the PATH, /usr/lib/jvm, /opt, ~/.sdkman and ~/.jdks). Install one, or set JAVA_HOME to it."
 }
 
-# The jars of a node: all but those that only the commands use. Jars alone and always in one order, as the AOT cache asks.
+# The jars of a node: all but those that only the commands use. Jars alone and always in one order, as the AOT cache asks. Jars that were added
+# to libs come last, so that a plug-in's libraries cannot shadow the node's.
 server_class_path() {
-  local LC_ALL=C jar path=
+  local LC_ALL=C jar path='' added='' shipped=''
+  if [ -r "$ODRADEK_HOME/libs/distribution.jars" ]; then shipped=:$(< "$ODRADEK_HOME/libs/distribution.jars"):; fi
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
       kafka-clients-*|picocli-*|slf4j-simple-*|odradek-tools-*|connect-file-*) ;;
-      *) path=$path:$jar ;;
+      *) if [[ -z $shipped || $shipped == *:"${jar##*/}":* ]]; then path=$path:$jar; else added=$added:$jar; fi ;;
     esac
   done
+  path=$path$added
   echo "${path#:}${CLASSPATH:+:$CLASSPATH}"
 }
 
@@ -86,10 +89,35 @@ case "${KAFKA_HEAP_OPTS:-} ${KAFKA_GC_LOG_OPTS:-} ${KAFKA_JMX_OPTS:-} ${KAFKA_OP
   *) collector=-XX:+UseSerialGC ;;
 esac
 
-# Kubernetes gives an address to JMX_PORT where a Service is called jmx.
+# Whether the JDK's defaults (a password and TLS) apply to JMX in Java $1. Apache Kafka's scripts leave them on whenever KAFKA_JMX_OPTS is
+# set. Here they stay on unless that variable has no security setting and the JDK has no password file, where the JVM would not start.
+jmx_is_secured() {
+  local settings='jmxremote\.(authenticate|password|access|login|ssl|registry\.ssl)|management\.config\.file|javax\.net\.ssl|VMOptionsFile|[[:space:]]@'
+  [ -n "${KAFKA_JMX_OPTS:-}" ] && [[ " $KAFKA_JMX_OPTS" =~ $settings || -e ${1%/bin/java}/conf/management/jmxremote.password ]]
+}
+
+# The JVM options that are set outside KAFKA_JMX_OPTS.
+other_jvm_options() {
+  REPLY="${KAFKA_OPTS:-} ${EXTRA_ARGS:-} ${KAFKA_HEAP_OPTS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+}
+
+# The options that open JMX_PORT in Java $1; KAFKA_JMX_OPTS must follow them. Kubernetes gives an address to JMX_PORT where a Service is called jmx.
 jmx_options() {
   [[ ${JMX_PORT:-} =~ ^[0-9]+$ ]] || return 0
-  echo "-Dcom.sun.management.jmxremote -Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false -Dcom.sun.management.jmxremote.port=$JMX_PORT -Dcom.sun.management.jmxremote.rmi.port=$JMX_PORT"
+  local jmx=-Dcom.sun.management.jmxremote
+  echo "$jmx $jmx.port=$JMX_PORT $jmx.rmi.port=$JMX_PORT"
+  if jmx_is_secured "$1"; then return; fi
+  other_jvm_options
+  [[ $REPLY =~ jmxremote\.(authenticate|password|access|login)|management\.config\.file ]] || echo "$jmx.authenticate=false"
+  [[ $REPLY =~ jmxremote\.(ssl|registry\.ssl)|management\.config\.file ]] || echo "$jmx.ssl=false"
+}
+
+# The system properties in EXTRA_ARGS, by which Apache Kafka's start scripts are often given a JAAS file.
+extra_properties() {
+  local word
+  for word in ${EXTRA_ARGS:-}; do
+    if [[ $word == -D* ]]; then echo "$word"; fi
+  done
 }
 
 # A port for JMX loads this module, and an ahead-of-time cache serves only the modules it was made with. So a node always has it,
@@ -165,11 +193,14 @@ run_tool() {
   speak_english
   # Beside a node, in its container, the port is the node's.
   if [ -n "${JMX_PORT:-}" ] && (: < "/dev/tcp/127.0.0.1/$JMX_PORT") 2> /dev/null; then unset JMX_PORT; fi
+  # Without a port of the command's own, KAFKA_JMX_OPTS may name the node's.
+  local jmx=
+  if [[ ${JMX_PORT:-} =~ ^[0-9]+$ ]]; then jmx="$(jmx_options "$java") ${KAFKA_JMX_OPTS:-}"; fi
   # Options are lists of words.
   # shellcheck disable=SC2046,SC2086
   exec "$java" ${KAFKA_HEAP_OPTS:--Xmx256m} ${KAFKA_JVM_PERFORMANCE_OPTS:-$collector -XX:+UseCompactObjectHeaders -XX:-UsePerfData} \
-    -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED "${aot_options[@]}" $(jmx_options) \
-    -Dkafka.logs.dir="${LOG_DIR:-$ODRADEK_HOME/logs}" "${log_options[@]}" ${KAFKA_OPTS:-} -cp "$(tools_class_path)$log_jars" "$@"
+    -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED "${aot_options[@]}" $jmx \
+    -Dodradek.home="$ODRADEK_HOME" -Dkafka.logs.dir="${LOG_DIR:-$ODRADEK_HOME/logs}" "${log_options[@]}" ${KAFKA_OPTS:-} -cp "$(tools_class_path)$log_jars" "$@"
 }
 
 # Names, sizes and times of the jars: odradek-train-aot.sh notes what it made its caches from. Takes the place of the subshell that asks.
