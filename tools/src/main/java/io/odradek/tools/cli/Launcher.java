@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -162,6 +163,9 @@ public final class Launcher {
     /** {@link #cause} as a sentence. */
     public static String sentence(Throwable e) {
         Throwable cause = cause(e);
+        if (CauseChain.isClientWrapper(cause) || cause instanceof SslAuthenticationException) {
+            return CauseChain.describe(cause);
+        }
         String message = cause.getMessage();
         if (message == null || message.isBlank()) {
             return cause.getClass().getName();

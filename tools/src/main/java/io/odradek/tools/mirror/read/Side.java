@@ -42,7 +42,7 @@ public final class Side implements AutoCloseable {
         try {
             this.admin = Admin.create(properties);
         } catch (KafkaException e) {
-            throw failure("connect", e.getCause() == null ? e : e.getCause());
+            throw failure("connect", e);
         }
     }
 
