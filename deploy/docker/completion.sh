@@ -67,27 +67,55 @@ complete_client_listeners() {
   fi
   if [ -n "${KAFKA_CREATE_TOPICS:-}" ]; then
     # For create-topics.sh: what is advertised to others may not be reached from here.
+    if is_secured; then remark 'KAFKA_CREATE_TOPICS opens a PLAINTEXT listener on 127.0.0.1; ACLs apply to it as User:ANONYMOUS.'; fi
     open_listener TOPICS 127.0.0.1 19092
+    map_as_plaintext TOPICS
     advertised+=${advertised:+,${listeners##*,}}
   fi
 }
 
 complete_controller() {
-  local name port=9093 own
+  local name port=9093 own named=yes
   get_list controller.listener.names; name=${REPLY%%,*}
-  if [ -z "$name" ]; then name=CONTROLLER; given[controller.listener.names]=$name; fi
-  if [[ $roles != *controller* ]]; then return; fi
+  if [ -z "$name" ]; then name=CONTROLLER named=no; given[controller.listener.names]=$name; fi
+  if [[ $roles != *controller* ]]; then
+    if [ $named = no ]; then complete_controller_protocol "$name"; fi
+    return
+  fi
   # Where the others look for it.
   if [[ ,$voters, =~ ,$id@[^,]*:([0-9]+), ]]; then port=${BASH_REMATCH[1]}; fi
-  if [[ ,${listeners^^} != *,"${name^^}"://* ]]; then open_listener "$name" '' "$port"; fi
+  if [[ ,${listeners^^} != *,"${name^^}"://* ]]; then open_controller_listener "$name" "$port"; fi
   if [ $lone = yes ]; then
     own=,${listeners^^}
     own=${own#*,"${name^^}"://}
     own=${own%%,*}
-    if [[ $own == :* || $own == 0.0.0.0:* ]]; then own=localhost:${own##*:}; fi
+    if [[ $own == :* || $own == 0.0.0.0:* || $own == LOCALHOST:* ]]; then own=localhost:${own##*:}; fi
     voters=$id@$own
     given[controller.quorum.voters]=$voters
   fi
+}
+
+# Opens controller listener $1 at port $2. Whoever reaches it in plaintext controls the cluster, so a secured node keeps it on loopback if it can.
+open_controller_listener() {
+  local own_address="^$id@(localhost|127\.0\.0\.1):[0-9]+\$"
+  if is_secured && [[ $lone = yes || $voters =~ $own_address ]]; then
+    if [ $lone = yes ]; then open_listener "$1" localhost "$2"; else open_listener "$1" "${BASH_REMATCH[1]}" "$2"; fi
+    map_as_plaintext "$1"
+  else
+    complete_controller_protocol "$1"
+    open_listener "$1" '' "$2"
+  fi
+}
+
+# Makes controller listener $1 PLAINTEXT if the protocol map lacks it. On a secured node that is the operator's decision.
+complete_controller_protocol() {
+  protocol_of "$1"
+  if [ -n "$REPLY" ]; then return; fi
+  if is_secured; then
+    refuse "This node uses TLS, SASL or an authorizer, but its controller listener $1 has no protocol. Add $1:SSL or $1:SASL_SSL to KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, or $1:PLAINTEXT if only the nodes can reach that port."
+  fi
+  get_list listener.security.protocol.map
+  if [ -n "$REPLY" ]; then map_as_plaintext "$1"; fi
 }
 
 # Opens a listener called $1, at host $2 and the first port from $3 up that no other has.
@@ -95,9 +123,6 @@ open_listener() {
   local port=$3
   while [[ ,$listeners, == *:"$port",* ]]; do port=$((port + 1)); done
   listeners+=${listeners:+,}$1://$2:$port
-  # A map that somebody wrote does not know it.
-  get_list listener.security.protocol.map
-  if [[ -n $REPLY && ,${REPLY^^} != *,"${1^^}":* ]]; then given[listener.security.protocol.map]=$REPLY,$1:PLAINTEXT; fi
 }
 
 complete_storage() {

@@ -30,16 +30,27 @@ plain_text() {
 
 find_mounted
 umask 077 # There may be passwords in it.
+: > "$config.users"
 { if [ -n "$mounted" ]; then plain_text "$mounted"; echo; fi; } > "$config"
 alone=''
 if [[ $mounted == */bitnami/* || $mounted == "${KAFKA_MOUNTED_CONF_DIR:-/bitnami}"/* ]]; then
   alone=alone
   echo "The settings are those of $mounted, not of the environment." >&2
 fi
-added=$("$here/settings.sh" "$config" $alone)
+added=$(ODRADEK_USERS_FILE=$config.users "$here/settings.sh" "$config" $alone)
 echo "$added" >> "$config"
 
 # Where other images leave what they wrote. Nobody needs it to start.
 for place in /opt/kafka/config/server.properties /etc/kafka/kafka.properties; do
   if ! [ -e "$place" ] || is_ours "$place"; then ln -sf "$config" "$place" 2> /dev/null || true; fi
 done
+
+# Apache's and Bitnami's images copy the mounted directory $1 into their own, $2, where settings then name keystores and JAAS files.
+link_mounted() {
+  local file
+  for file in "$1"/*; do
+    if [[ -e $file && $file != */server.properties && ! -e $2/${file##*/} ]]; then ln -s "$file" "$2/" 2> /dev/null || true; fi
+  done
+}
+link_mounted /mnt/shared/config /opt/kafka/config
+link_mounted "${KAFKA_MOUNTED_CONF_DIR:-/bitnami/kafka/config}" /opt/bitnami/kafka/config

@@ -14,6 +14,12 @@ if [ -z "${LOG_DIR:-}" ] || ! mkdir -p "$LOG_DIR" 2> /dev/null || ! [ -w "$LOG_D
 
 "$here/configure.sh" "$config"
 
+# Bitnami's ways to name JVM options and a JAAS file. configure.sh has checked that the former can be read.
+if [ -r "${KAFKA_OPTS_FILE:-}" ]; then KAFKA_OPTS=$(tr -d '\r' < "$KAFKA_OPTS_FILE"); export KAFKA_OPTS; fi
+for jaas in {"${KAFKA_MOUNTED_CONF_DIR:-/bitnami/kafka/config}",/opt/bitnami/kafka/config}/kafka_jaas.conf; do
+  if [ -e "$jaas" ]; then export KAFKA_OPTS="${KAFKA_OPTS:-} -Djava.security.auth.login.config=$jaas"; break; fi
+done
+
 # A Service called jmx or kafka-jmx puts an address into these.
 port=${KAFKA_JMX_PORT:-${JMX_PORT:-}}
 unset JMX_PORT
@@ -29,4 +35,5 @@ if [[ ${KAFKA_LOG4J_OPTS:-} != *onfiguration* ]]; then
     if [ -e "$mounted" ]; then export KAFKA_LOG4J_OPTS="${KAFKA_LOG4J_OPTS:-} -Dlog4j2.configurationFile=$mounted"; break; fi
   done
 fi
-exec "$home/bin/kafka-server-start.sh" "$config"
+read -ra flags <<< "${KAFKA_EXTRA_FLAGS:-}"
+exec "$home/bin/kafka-server-start.sh" "$config" "${flags[@]}"

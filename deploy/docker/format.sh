@@ -32,9 +32,13 @@ if [ -n "$cluster" ]; then
   # A restart need not wait for the command.
   if [ $formatted = yes ]; then exit; fi
 fi
+users=()
+if [ -r "$config.users" ]; then
+  while IFS= read -r line; do users+=(--add-scram "$line"); done < "$config.users"
+fi
 # The arguments are words.
 # shellcheck disable=SC2086
-"$bin/kafka-storage.sh" format --new-node -t "${cluster:-${asked:-5L6g3nShT-eMCtK--X86sw}}" -c "$config" \
+"$bin/kafka-storage.sh" format --new-node -t "${cluster:-${asked:-5L6g3nShT-eMCtK--X86sw}}" -c "$config" "${users[@]}" \
   ${KAFKA_INITIAL_CONTROLLERS:+--initial-controllers "$KAFKA_INITIAL_CONTROLLERS"} ${STORAGE_FORMAT_ARGS:-} && exit
 while read -r directory; do
   while [ -n "$directory" ] && ! [ -e "$directory" ]; do directory=${directory%/*}; done

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # settings.sh [FILE [alone]]: the configuration that the environment asks for, as properties to be read after those of FILE. Remarks go to
-# stderr. With "alone" the environment does not count, and only what FILE lacks is written. Changes nothing.
+# stderr. With "alone" the environment does not count, and only what FILE lacks is written. Exits with 1 if a security variable cannot be
+# honoured. Changes nothing, except that the SCRAM users for formatting go to the file ODRADEK_USERS_FILE, if that is set.
 set -euo pipefail
 LC_ALL=C.UTF-8 # Letters are code points.
 
@@ -10,8 +11,12 @@ declare -A given=()   # What is written.
 here=$(dirname "${BASH_SOURCE[0]}")
 . "$here/variables.sh"
 . "$here/completion.sh"
+. "$here/protocols.sh"
+. "$here/secrets.sh"
+. "$here/bitnami.sh"
 
 remark() { echo "$*" >&2; }
+refuse() { remark "$*"; exit 1; }
 
 # REPLY is the value of key $1, or nothing.
 get() { REPLY=${given[$1]:-${mounted[$1]:-}}; }
@@ -52,8 +57,9 @@ escape() {
 }
 
 if [ -n "${1:-}" ]; then read_mounted "$1"; fi
-if [ "${2:-}" != alone ]; then read_environment; fi
+if [ "${2:-}" != alone ]; then read_file_variables; read_environment; fi
 complete
+if [ "${2:-}" != alone ]; then restore_listener_prefixes; read_secret_files; apply_bitnami_variables; fi
 for key in "${!given[@]}"; do
   escape "${given[$key]}"
   echo "$key=$REPLY"
