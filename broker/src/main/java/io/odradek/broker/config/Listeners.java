@@ -1,22 +1,25 @@
 package io.odradek.broker.config;
 
 import io.odradek.controller.image.config.ConfigException;
+import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.HostPort;
 import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.ValueRule;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The rules that listeners keep among themselves. */
 final class Listeners {
-    private static final String SSL = "SSL";
+    private static final String PLAINTEXT = "PLAINTEXT";
+    private static final List<String> SECURE_PROTOCOLS = List.of("SSL", "SASL_PLAINTEXT", "SASL_SSL");
 
     private Listeners() {}
 
@@ -39,7 +42,7 @@ final class Listeners {
             }
         }
         boolean hasController = all.stream().anyMatch(l -> controllerNames.contains(l.name()));
-        if (controller && !hasController) {
+        if (controller && !names.contains(controllerNames.getFirst())) {
             throw new ConfigException("process.roles has controller, but listeners has no %s: add %s://:9093."
                     .formatted(controllerNames.getFirst(), controllerNames.getFirst()));
         }
@@ -55,44 +58,57 @@ final class Listeners {
         return all.stream().filter(l -> !names.contains(l.name())).toList();
     }
 
-    /** The security protocol of each of {@code all}, and of the one at which controllers are reached. */
+    /**
+     * The security protocol of each of {@code all}, and of the controller listeners, which a broker-only node does not open.
+     * As in Apache Kafka, only a controller listener has a default, and only while nothing hints at security.
+     */
     static Map<String, String> protocols(BrokerConfig config, List<Listener> all, List<String> controllerNames) {
-        Map<String, String> map = new HashMap<>();
-        for (String entry : ValueRule.parts(config.get(NetKeys.PROTOCOL_MAP))) {
-            String[] parts = entry.split(":", -1);
-            if (parts.length != 2) {
-                throw new ConfigException(
-                        "listener.security.protocol.map has '%s': write NAME:PROTOCOL.".formatted(entry));
-            }
-            map.put(parts[0].strip().toUpperCase(Locale.ROOT), parts[1].strip());
+        Map<String, String> map = protocolMap(config);
+        List<String> names = Stream.concat(all.stream().map(Listener::name), controllerNames.stream())
+                .toList();
+        if (!config.isSet(NetKeys.PROTOCOL_MAP) && names.stream().noneMatch(SECURE_PROTOCOLS::contains)) {
+            controllerNames.forEach(name -> map.put(name, PLAINTEXT));
         }
-        // Apache's convenience: controllers' listeners are plain unless the map was set.
-        boolean mapSet = config.isSet(NetKeys.PROTOCOL_MAP);
         Map<String, String> result = new HashMap<>();
-        // A node that is no controller need not say it.
-        String controllers = controllerNames.getFirst();
-        result.put(controllers, SSL.equalsIgnoreCase(map.get(controllers)) ? SSL : "PLAINTEXT");
-        for (Listener listener : all) {
-            String protocol =
-                    map.getOrDefault(listener.name(), mapSet ? "" : "PLAINTEXT").toUpperCase(Locale.ROOT);
-            if (protocol.isEmpty()) {
-                throw new ConfigException("listener.security.protocol.map does not say which protocol %s speaks: add"
-                                .formatted(listener.name())
-                        + " %s:PLAINTEXT.".formatted(listener.name()));
+        for (String name : names) {
+            @Nullable String protocol = map.get(name);
+            if (protocol == null) {
+                throw new ConfigException(
+                        "listener.security.protocol.map does not say which protocol %s speaks: add %s:PLAINTEXT, or SSL, SASL_PLAINTEXT or SASL_SSL in its place."
+                                .formatted(name, name));
             }
-            if (!Arrays.asList("PLAINTEXT", SSL, "SASL_PLAINTEXT", "SASL_SSL").contains(protocol)) {
-                throw new ConfigException("listener.security.protocol.map gives %s the protocol %s, which does not"
-                                .formatted(listener.name(), protocol)
-                        + " exist: write PLAINTEXT.");
-            }
-            if (controllerNames.contains(listener.name()) && protocol.startsWith("SASL")) {
+            if (controllerNames.contains(name) && protocol.startsWith("SASL")) {
                 throw new ConfigException(
                         "The listener %s would speak %s, but controllers know nodes by their certificates: use SSL."
-                                .formatted(listener.name(), protocol));
+                                .formatted(name, protocol));
             }
-            result.put(listener.name(), protocol);
+            result.put(name, protocol);
         }
         return Map.copyOf(result);
+    }
+
+    private static Map<String, String> protocolMap(BrokerConfig config) {
+        Map<String, String> map = new HashMap<>();
+        for (String entry : ValueRule.parts(config.get(NetKeys.PROTOCOL_MAP))) {
+            String[] parts = entry.toUpperCase(Locale.ROOT).split(":", -1);
+            if (parts.length != 2) {
+                throw new ConfigException("listener.security.protocol.map has '%s': write NAME:PROTOCOL."
+                        .formatted(ConfigKey.shown(entry)));
+            }
+            String name = parts[0].strip();
+            String protocol = parts[1].strip();
+            if (!protocol.equals(PLAINTEXT) && !SECURE_PROTOCOLS.contains(protocol)) {
+                throw new ConfigException(
+                        "listener.security.protocol.map gives %s the protocol %s, which does not exist: write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL."
+                                .formatted(ConfigKey.shown(name), ConfigKey.shown(protocol)));
+            }
+            @Nullable String earlier = map.put(name, protocol);
+            if (earlier != null && !earlier.equals(protocol)) {
+                throw new ConfigException("listener.security.protocol.map gives %s both %s and %s: remove one."
+                        .formatted(ConfigKey.shown(name), earlier, protocol));
+            }
+        }
+        return map;
     }
 
     static String interBroker(BrokerConfig config, List<Listener> kafka, Map<String, String> protocols) {
@@ -102,6 +118,12 @@ final class Listeners {
                 throw new ConfigException(
                         "inter.broker.listener.name is %s, which is not among the client listeners".formatted(name)
                                 + " %s.".formatted(ValueRule.join(kafka)));
+            }
+            String wanted = config.get(NetKeys.INTER_BROKER_PROTOCOL);
+            if (!wanted.equals(PLAINTEXT) && !wanted.equals(protocols.get(name))) {
+                throw new ConfigException(
+                        "security.inter.broker.protocol is %s, but inter.broker.listener.name is %s, which uses %s: set only one of the two."
+                                .formatted(wanted, name, protocols.get(name)));
             }
             return name;
         }

@@ -83,7 +83,9 @@ public record NodePlan(
                 broker ? advertised(config, kafka, controllerNames) : List.of(),
                 broker ? Listeners.interBroker(config, kafka, protocols) : "",
                 controllerNames.getFirst(),
-                all.stream().filter(l -> controllerNames.contains(l.name())).findFirst(),
+                all.stream()
+                        .filter(l -> l.name().equals(controllerNames.getFirst()))
+                        .findFirst(),
                 controllerAddress(config, all, controllerNames),
                 protocols,
                 logDirs,
@@ -185,7 +187,7 @@ public record NodePlan(
         List<Listener> said = new ArrayList<>(config.find(NetKeys.ADVERTISED).orElse(List.of()));
         said.addAll(all);
         return said.stream()
-                .filter(l -> controllerNames.contains(l.name()))
+                .filter(l -> l.name().equals(controllerNames.getFirst()))
                 .findFirst()
                 .map(Listener::address)
                 .map(address -> address.isEverywhere() ? new HostPort(ownName(), address.port()) : address);

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class NodePlanTest {
+    private static final String MAP = "listener.security.protocol.map";
     private static final Map<String, String> COMBINED = Map.of(
             "process.roles", "broker,controller",
             "node.id", "1",
@@ -107,6 +108,50 @@ final class NodePlanTest {
         refuses("use SSL", "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_SSL");
         refuses("does not exist", "listener.security.protocol.map", "PLAINTEXT:TLS,CONTROLLER:PLAINTEXT");
         refuses("which is not among", "inter.broker.listener.name", "INSIDE");
+    }
+
+    @Test
+    void onlyAControllerListenerDefaultsToPlaintextAndOnlyWhileNothingIsSecured() {
+        assertEquals("PLAINTEXT", plan(COMBINED).protocols().get("CONTROLLER"));
+        refuses("which protocol SECURE speaks", "listeners", "PLAINTEXT://:1,SECURE://:2,CONTROLLER://:3");
+        refuses("which protocol CONTROLLER speaks", "listeners", "PLAINTEXT://:1,SSL://:2,CONTROLLER://:3");
+        refuses("both SSL and PLAINTEXT", MAP, "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,controller:plaintext");
+    }
+
+    @Test
+    void aBrokerOnlyNodeTakesTheControllersProtocolFromTheMap() {
+        String[] brokerOnly = {"process.roles", "broker", "node.id", "2", "listeners", "PLAINTEXT://h:1", MAP, ""};
+        assertEquals("PLAINTEXT", plan(combinedWith(brokerOnly)).protocols().get("CONTROLLER"));
+        brokerOnly[7] = "PLAINTEXT:PLAINTEXT, controller : ssl";
+        assertEquals("SSL", plan(combinedWith(brokerOnly)).protocols().get("CONTROLLER"));
+        brokerOnly[7] = "PLAINTEXT:PLAINTEXT";
+        refuses("which protocol CONTROLLER speaks", brokerOnly);
+        brokerOnly[7] = "PLAINTEXT:PLAINTEXT,CONTROLLER:TLS";
+        refuses("does not exist", brokerOnly);
+    }
+
+    /** The port of one listener must never get the protocol of another. */
+    @Test
+    void theFirstControllerListenerNameDecidesWhichPortOpens() {
+        NodePlan plan = plan(combinedWith(
+                "controller.listener.names",
+                "CONTROLLER,SECURE",
+                "listeners",
+                "PLAINTEXT://h:1,SECURE://h:2,CONTROLLER://h:3",
+                MAP,
+                "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SECURE:SSL"));
+        assertEquals("CONTROLLER://h:3", plan.controllerListener().orElseThrow().toString());
+        assertEquals(3, plan.controllerAddress().orElseThrow().port());
+    }
+
+    @Test
+    void aSecureInterBrokerProtocolIsNotOverriddenByAListenerName() {
+        refuses(
+                "set only one of the two",
+                "inter.broker.listener.name",
+                "PLAINTEXT",
+                "security.inter.broker.protocol",
+                "SASL_SSL");
     }
 
     @Test

@@ -147,6 +147,11 @@ public final class NodeKeys {
                     -1,
                     "Size to which the metadata log is trimmed after a snapshot, in whole segments and never past the previous snapshot. Unset or -1: a fifth of metadata.log.max.record.bytes.between.snapshots.")
             .roundedUpTo(-1);
+    public static final ConfigKey<Boolean> CONTROLLER_ALLOWS_PLAINTEXT = ofBoolean(
+                    "controller.listener.allow.plaintext",
+                    false,
+                    "Odradek's own, for migrating a running cluster to TLS: an SSL controller listener also accepts plaintext connections, and gives every peer full rights.")
+            .vital();
 
     static final List<ConfigKey<?>> ALL = List.of(
             ROLES,
@@ -159,6 +164,7 @@ public final class NodeKeys {
             QUORUM_BOOTSTRAP,
             QUORUM_AUTO_JOIN,
             CONTROLLER_LISTENERS,
+            CONTROLLER_ALLOWS_PLAINTEXT,
             ELECTION_TIMEOUT_MS,
             FETCH_TIMEOUT_MS,
             QUORUM_REQUEST_TIMEOUT_MS,

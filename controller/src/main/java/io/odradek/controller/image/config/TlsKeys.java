@@ -1,10 +1,14 @@
 package io.odradek.controller.image.config;
 
 import static io.odradek.controller.image.config.ConfigKey.key;
+import static io.odradek.controller.image.config.ConfigKey.ofBoolean;
 import static io.odradek.controller.image.config.ConfigKey.ofString;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** How listeners that speak SSL or SASL_SSL encrypt, each also as {@code listener.name.NAME.KEY}. */
 public final class TlsKeys {
@@ -50,7 +54,7 @@ public final class TlsKeys {
                     ConfigType.STRING,
                     "none",
                     ValueRule.oneOf("required", "requested", "none"),
-                    "Whether clients show a certificate, too. At listeners that speak SSL it says who they are.")
+                    "Whether clients present a certificate. On an SSL listener it gives their principal. A SASL_SSL listener uses only the listener-prefixed key, and an SSL controller listener always requires a certificate.")
             .vital();
     public static final ConfigKey<List<String>> PROTOCOLS = key(
                     "ssl.enabled.protocols",
@@ -79,6 +83,79 @@ public final class TlsKeys {
                     "Whether a broker makes sure that another one's certificate is for the host that it reaches.")
             .vital();
 
+    public static final ConfigKey<String> CONTEXT_PROTOCOL = key(
+                    "ssl.protocol",
+                    ConfigType.STRING,
+                    "TLSv1.3",
+                    ValueRule.oneOf("TLSv1.3", "TLSv1.2", "TLS", "SSL"),
+                    "TLSv1.2 limits this node's outgoing connections to that version. Listeners follow ssl.enabled.protocols.")
+            .vital();
+    public static final ConfigKey<String> PROVIDER = key(
+                    "ssl.provider",
+                    ConfigType.STRING,
+                    "",
+                    ValueRule.oneOf("SunJSSE", ""),
+                    "SunJSSE selects the JDK's TLS instead of BoringSSL. Other providers are refused.")
+            .vital();
+    public static final ConfigKey<String> KEY_MANAGER = key(
+                    "ssl.keymanager.algorithm",
+                    ConfigType.STRING,
+                    "SunX509",
+                    ValueRule.oneOf("SunX509", "NewSunX509", "PKIX"),
+                    "Each value selects the first private key of the keystore.")
+            .vital();
+    public static final ConfigKey<String> TRUST_MANAGER = key(
+                    "ssl.trustmanager.algorithm",
+                    ConfigType.STRING,
+                    "PKIX",
+                    ValueRule.oneOf("PKIX", "SunPKIX", "X509", "X.509", "SunX509"),
+                    "The JDK algorithm that validates the certificates of peers.")
+            .vital();
+    public static final ConfigKey<String> SECURE_RANDOM = ofString(
+                    "ssl.secure.random.implementation",
+                    "",
+                    "The JDK's SecureRandom algorithm for handshakes. Setting it selects the JDK's TLS instead of BoringSSL.")
+            .vital();
+    public static final ConfigKey<String> ENGINE_FACTORY = key(
+                    "ssl.engine.factory.class",
+                    ConfigType.STRING,
+                    "",
+                    ValueRule.oneOf("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory", ""),
+                    "Only Apache Kafka's default is accepted; it stands for the built-in TLS.")
+            .vital();
+    public static final ConfigKey<String> SECURITY_PROVIDERS = key(
+                    "security.providers",
+                    ConfigType.STRING,
+                    "",
+                    new ValueRule<>("nothing", TlsKeys::noProviders, text -> text),
+                    "Must be empty: security providers are not loaded from the configuration.")
+            .vital();
+    public static final ConfigKey<Boolean> ALLOW_DN_CHANGES = ofBoolean(
+                    "ssl.allow.dn.changes",
+                    false,
+                    "Whether a keystore set by kafka-configs.sh may have another distinguished name than the current one.")
+            .vital();
+    public static final ConfigKey<Boolean> ALLOW_SAN_CHANGES = ofBoolean(
+                    "ssl.allow.san.changes",
+                    false,
+                    "Whether a keystore set by kafka-configs.sh may have other subject alternative names than the current one.")
+            .vital();
+
+    /** The keys that can be changed at run time, for one listener of one broker. */
+    private static final List<ConfigKey<?>> STORES = List.of(
+            KEYSTORE_TYPE,
+            KEYSTORE,
+            KEYSTORE_PASSWORD,
+            KEY_PASSWORD,
+            KEYSTORE_CHAIN,
+            KEYSTORE_KEY,
+            TRUSTSTORE_TYPE,
+            TRUSTSTORE,
+            TRUSTSTORE_PASSWORD,
+            TRUSTSTORE_CERTIFICATES);
+
+    private static final Pattern PREFIXED = Pattern.compile("listener\\.name\\.[^.A-Z]+\\.(.+)");
+
     static final List<ConfigKey<?>> ALL = List.of(
             KEYSTORE_TYPE,
             KEYSTORE,
@@ -94,7 +171,38 @@ public final class TlsKeys {
             PROTOCOLS,
             CIPHER_SUITES,
             PRINCIPAL_RULES,
-            ENDPOINT_CHECK);
+            ENDPOINT_CHECK,
+            CONTEXT_PROTOCOL,
+            PROVIDER,
+            KEY_MANAGER,
+            TRUST_MANAGER,
+            SECURE_RANDOM,
+            ENGINE_FACTORY,
+            SECURITY_PROVIDERS,
+            ALLOW_DN_CHANGES,
+            ALLOW_SAN_CHANGES);
+
+    /** The key that {@code listener.name.NAME.KEY} stands for, under that name; null if it is none of these. */
+    public static @Nullable ConfigKey<?> ofListener(String name) {
+        Matcher prefixed = PREFIXED.matcher(name);
+        if (!prefixed.matches()) {
+            return null;
+        }
+        for (ConfigKey<?> key : ALL) {
+            if (key.name().equals(prefixed.group(1))) {
+                return STORES.contains(key) ? key.named(name).dynamic() : key.named(name);
+            }
+        }
+        return null;
+    }
+
+    private static String noProviders(String text) {
+        if (!text.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "security providers are not loaded from the configuration; remove the key.");
+        }
+        return text;
+    }
 
     /** Of all of them. */
     public static List<String> names() {
