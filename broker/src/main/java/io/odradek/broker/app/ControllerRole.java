@@ -71,7 +71,8 @@ final class ControllerRole {
                                     config.given(), Runtime.getRuntime().maxMemory()),
                             users(disk, plan.metadataDir()),
                             imported(disk, plan.metadataDir()),
-                            InitialFeatures.read(disk, plan.metadataDir())),
+                            InitialFeatures.read(disk, plan.metadataDir()),
+                            Authorization.ofController(config, plan, directories.clusterId())),
                     disk,
                     encryption.controllers(),
                     fatal);
