@@ -22,6 +22,7 @@ import org.apache.kafka.server.authorizer.AclDeleteResult;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.Authorizer;
+import org.jspecify.annotations.Nullable;
 
 /** Calls an {@link Authorizer}. Until it has started, everything is denied. Thread-safe. */
 final class AuthorizerAdapter implements AuthorizerPlugin {
@@ -31,9 +32,14 @@ final class AuthorizerAdapter implements AuthorizerPlugin {
 
     private final Authorizer authorizer;
     private final PluginExecutor executor;
+    private final @Nullable PrincipalBuilderAdapter builder;
     private volatile boolean started;
 
-    AuthorizerAdapter(Authorizer authorizer, PluginExecutor executor) {
+    /**
+     * @param builder restores the principals of forwarded requests; null where this node has none
+     */
+    AuthorizerAdapter(Authorizer authorizer, @Nullable PrincipalBuilderAdapter builder, PluginExecutor executor) {
+        this.builder = builder;
         this.authorizer = authorizer;
         this.executor = executor;
     }
@@ -68,7 +74,7 @@ final class AuthorizerAdapter implements AuthorizerPlugin {
     @Override
     public CompletableFuture<List<Boolean>> authorize(Requester requester, List<Action> actions) {
         return executor.call(
-                () -> decide(AuthorizerContexts.request(requester), actions),
+                () -> decide(AuthorizerContexts.request(requester, builder), actions),
                 _ -> Collections.nCopies(actions.size(), false));
     }
 
@@ -103,7 +109,7 @@ final class AuthorizerAdapter implements AuthorizerPlugin {
         return executor.call(
                 () -> {
                     var bindings = acls.stream().map(AclMapping::binding).toList();
-                    var results = authorizer.createAcls(AuthorizerContexts.request(requester), bindings);
+                    var results = authorizer.createAcls(AuthorizerContexts.request(requester, builder), bindings);
                     return await(oneEach(results, acls), AclCreateResult::new).stream()
                             .map(result -> AclMapping.outcome(result.exception()))
                             .toList();
@@ -116,7 +122,7 @@ final class AuthorizerAdapter implements AuthorizerPlugin {
         return executor.call(
                 () -> {
                     var mapped = filters.stream().map(AclMapping::filter).toList();
-                    var results = authorizer.deleteAcls(AuthorizerContexts.request(requester), mapped);
+                    var results = authorizer.deleteAcls(AuthorizerContexts.request(requester, builder), mapped);
                     return await(oneEach(results, filters), AclDeleteResult::new).stream()
                             .map(AuthorizerAdapter::deleted)
                             .toList();

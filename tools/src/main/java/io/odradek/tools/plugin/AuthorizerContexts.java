@@ -2,6 +2,7 @@ package io.odradek.tools.plugin;
 
 import io.odradek.wire.plugin.AuthorizerPlugin;
 import io.odradek.wire.plugin.AuthorizerPlugin.Requester;
+import io.odradek.wire.plugin.PluginPrincipal;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
+import org.jspecify.annotations.Nullable;
 
 /** What an authorizer is told about the node and about a request. */
 final class AuthorizerContexts {
@@ -30,15 +32,15 @@ final class AuthorizerContexts {
         return new Server(new ClusterResource(clusterId), nodeId, all, interBroker, List.of());
     }
 
-    static AuthorizableRequestContext request(Requester requester) {
-        KafkaPrincipal principal = requester.principal().original() instanceof KafkaPrincipal original
-                ? original
-                : new KafkaPrincipal(
-                        requester.principal().type(), requester.principal().name());
+    /**
+     * @param builder restores the principals of forwarded requests; null where this node has none
+     */
+    static AuthorizableRequestContext request(Requester requester, @Nullable PrincipalBuilderAdapter builder)
+            throws Exception {
         return new Request(
                 requester.listener(),
                 SecurityProtocol.forName(requester.securityProtocol()),
-                principal,
+                principal(requester.principal(), builder),
                 requester.clientHost().isEmpty()
                         ? InetAddress.getLoopbackAddress()
                         : InetAddress.ofLiteral(requester.clientHost()),
@@ -46,6 +48,18 @@ final class AuthorizerContexts {
                 requester.apiVersion(),
                 requester.clientId(),
                 requester.correlationId());
+    }
+
+    private static KafkaPrincipal principal(PluginPrincipal principal, @Nullable PrincipalBuilderAdapter builder)
+            throws Exception {
+        if (principal.original() instanceof PluginPrincipal.Original original) {
+            if (original.principal() instanceof KafkaPrincipal built) {
+                return built;
+            } else if (builder != null) {
+                return builder.deserialize(original.serialized());
+            }
+        }
+        return new KafkaPrincipal(principal.type(), principal.name());
     }
 
     private record Server(

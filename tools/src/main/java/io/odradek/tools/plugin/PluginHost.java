@@ -66,16 +66,31 @@ public final class PluginHost implements Plugins {
 
     @Override
     public Optional<AuthorizerPlugin> authorizer() {
+        if (!classes.containsKey(AUTHORIZER)) {
+            return Optional.empty();
+        }
+        // As in Apache Kafka, the controller listener's builder restores the principals of forwarded requests.
+        String controllerListener = originals
+                .getOrDefault("controller.listener.names", "")
+                .split(",", -1)[0]
+                .strip();
+        @Nullable
+        PrincipalBuilderAdapter builder = builderAdapter(controllerListener).orElse(null);
         return load(AUTHORIZER, "", (className, executor) -> {
             Authorizer authorizer = PluginClasses.create(className, Authorizer.class);
             AuthorizerAdapter.checkSupported(authorizer);
             return new Loaded<>(
-                    new AuthorizerAdapter(authorizer, executor), configure(authorizer, authorizer, AUTHORIZER));
+                    new AuthorizerAdapter(authorizer, builder, executor),
+                    configure(authorizer, authorizer, AUTHORIZER));
         });
     }
 
     @Override
     public Optional<PrincipalBuilderPlugin> principalBuilder(String listener) {
+        return builderAdapter(listener).map(adapter -> adapter);
+    }
+
+    private Optional<PrincipalBuilderAdapter> builderAdapter(String listener) {
         String own = PluginConfigs.prefix(listener) + BUILDER;
         return load(originals.containsKey(own) ? own : BUILDER, listener, (className, executor) -> {
             var adapter = new PrincipalBuilderAdapter(className, listener, configs.ofListener(listener), executor);

@@ -7,8 +7,10 @@ import io.odradek.wire.plugin.SaslIdentity;
 import java.io.Closeable;
 import java.lang.reflect.Constructor;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSession;
@@ -57,7 +59,30 @@ final class PrincipalBuilderAdapter implements PrincipalBuilderPlugin {
             if (principal == null) {
                 throw new PluginException("it returned no principal");
             }
-            return new PluginPrincipal(principal.getPrincipalType(), principal.getName(), principal);
+            return new PluginPrincipal(
+                    principal.getPrincipalType(),
+                    principal.getName(),
+                    new PluginPrincipal.Original(principal, serialized(builder, principal)));
+        }
+    }
+
+    /** Empty where the builder cannot serialize; the controller's authorizer then sees the type and the name only. */
+    private static ByteBuffer serialized(KafkaPrincipalBuilder builder, KafkaPrincipal principal) {
+        try {
+            return ByteBuffer.wrap(Objects.requireNonNullElse(builder.serialize(principal), new byte[0]));
+        } catch (UnsupportedOperationException | AbstractMethodError beforeKafka4) {
+            return ByteBuffer.allocate(0);
+        }
+    }
+
+    /** Runs the plug-in on the caller's thread. */
+    KafkaPrincipal deserialize(ByteBuffer serialized) throws Exception {
+        byte[] bytes = new byte[serialized.remaining()];
+        serialized.duplicate().get(bytes);
+        KafkaPrincipalBuilder builder = newBuilder();
+        try (Closeable _ = builder instanceof Closeable closeable ? closeable : () -> {}) {
+            return Objects.requireNonNull(
+                    builder.deserialize(bytes), "the principal builder deserialized no principal");
         }
     }
 

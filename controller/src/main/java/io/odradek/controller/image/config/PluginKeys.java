@@ -5,10 +5,11 @@ import static io.odradek.controller.image.config.ConfigKey.ofInt;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,20 +24,22 @@ public final class PluginKeys {
     private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final String DEFAULT_BUILDER = SECURITY + "authenticator.DefaultKafkaPrincipalBuilder";
 
-    /** Apache Kafka's handlers whose behaviour the built-in mechanisms have. */
-    private static final Set<String> BUILT_IN_HANDLERS = Set.of(
-            SECURITY + "plain.internals.PlainServerCallbackHandler",
-            SECURITY + "scram.internals.ScramServerCallbackHandler",
-            SECURITY + "authenticator.SaslServerCallbackHandler",
-            SECURITY + "oauthbearer.OAuthBearerValidatorCallbackHandler",
-            SECURITY + "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
-            SECURITY + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler");
+    /** Apache Kafka's handlers whose behaviour the built-in mechanisms have, each with the prefix of its mechanism. */
+    private static final Map<String, String> BUILT_IN_HANDLERS = Map.of(
+            SECURITY + "plain.internals.PlainServerCallbackHandler", "plain",
+            SECURITY + "scram.internals.ScramServerCallbackHandler", "scram-",
+            SECURITY + "authenticator.SaslServerCallbackHandler", "gssapi",
+            SECURITY + "oauthbearer.OAuthBearerValidatorCallbackHandler", "oauthbearer",
+            SECURITY + "oauthbearer.secured.OAuthBearerValidatorCallbackHandler", "oauthbearer",
+            SECURITY + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler", "oauthbearer");
 
     private static final Pattern CLASS_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.]*");
     private static final Pattern LISTENER_BUILDER =
             Pattern.compile("listener\\.name\\.[^.]+\\.principal\\.builder\\.class", Pattern.CASE_INSENSITIVE);
     private static final Pattern LISTENER_HANDLER = Pattern.compile(
-            "listener\\.name\\.[^.]+\\.[^.]+\\." + Pattern.quote(CALLBACK_HANDLER), Pattern.CASE_INSENSITIVE);
+            "listener\\.name\\.[^.]+\\.(plain|scram-sha-256|scram-sha-512|oauthbearer|gssapi)\\."
+                    + Pattern.quote(CALLBACK_HANDLER),
+            Pattern.CASE_INSENSITIVE);
 
     public static final ConfigKey<String> PRINCIPAL_BUILDER = ofClass(
             "principal.builder.class",
@@ -103,8 +106,12 @@ public final class PluginKeys {
             return true;
         } else if (key.equals(AUTHORIZER)) {
             return className.equals(STANDARD_AUTHORIZER);
-        } else if (LISTENER_HANDLER.matcher(key).matches()) {
-            return BUILT_IN_HANDLERS.contains(className);
+        }
+        Matcher handler = LISTENER_HANDLER.matcher(key);
+        if (handler.matches()) {
+            @Nullable String mechanism = BUILT_IN_HANDLERS.get(className);
+            return mechanism != null
+                    && handler.group(1).toLowerCase(Locale.ROOT).startsWith(mechanism);
         }
         return className.equals(DEFAULT_BUILDER)
                 && (key.equals(PRINCIPAL_BUILDER.name())
