@@ -1,6 +1,8 @@
 package io.odradek.broker.app;
 
 import io.odradek.controller.image.config.AddressLimit;
+import io.odradek.controller.image.config.ConfigException;
+import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.NetKeys;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,52 +10,85 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the addresses of hosts that have a limit of connections of their own. Names may take their
- * time: nobody waits for them. Thread-safe.
+ * Resolves the hosts of {@code max.connections.per.ip.overrides}. The first limits are resolved by the caller, before any listener
+ * opens. Of later ones, addresses and known names apply at once, and new names after a lookup on another thread. Thread-safe.
  */
 final class AddressLimits {
     private static final Logger LOG = LoggerFactory.getLogger(AddressLimits.class);
 
     private final Consumer<Map<InetAddress, Integer>> found;
-    private List<AddressLimit> wanted = List.of();
+    private @Nullable List<AddressLimit> wanted;
+    private Map<String, List<InetAddress>> resolved = Map.of();
 
     AddressLimits(Consumer<Map<InetAddress, Integer>> found) {
         this.found = found;
     }
 
-    /** From now on, or from when all names are found. */
+    /** @throws ConfigException if a host of the first call is unknown */
     synchronized void follow(List<AddressLimit> limits) {
-        if (!limits.equals(wanted)) {
-            wanted = limits;
-            Thread.ofPlatform().name("odradek-limited-names").daemon(true).start(() -> use(limits, addresses(limits)));
+        if (limits.equals(wanted)) {
+            return;
+        }
+        boolean first = wanted == null;
+        wanted = limits;
+        if (first) {
+            use(limits, resolve(limits, AddressLimits::refuse));
+        } else {
+            use(limits, resolved);
+            Thread.ofPlatform()
+                    .name("odradek-limited-names")
+                    .daemon(true)
+                    .start(() -> use(limits, resolve(limits, AddressLimits::warn)));
         }
     }
 
     /** Unless others were wanted meanwhile. */
-    private synchronized void use(List<AddressLimit> limits, Map<InetAddress, Integer> connections) {
+    private synchronized void use(List<AddressLimit> limits, Map<String, List<InetAddress>> hosts) {
         if (limits.equals(wanted)) {
+            resolved = hosts;
+            Map<InetAddress, Integer> connections = new HashMap<>();
+            for (AddressLimit limit : limits) {
+                hosts.getOrDefault(limit.host(), literal(limit.host()))
+                        .forEach(address -> connections.put(address, limit.connections()));
+            }
             found.accept(connections);
         }
     }
 
-    private static Map<InetAddress, Integer> addresses(List<AddressLimit> limits) {
-        Map<InetAddress, Integer> found = new HashMap<>();
+    private static List<InetAddress> literal(String host) {
+        try {
+            return List.of(InetAddress.ofLiteral(host));
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
+    private static Map<String, List<InetAddress>> resolve(List<AddressLimit> limits, Consumer<String> unknown) {
+        Map<String, List<InetAddress>> hosts = new HashMap<>();
         for (AddressLimit limit : limits) {
             try {
-                for (InetAddress address : InetAddress.getAllByName(limit.host())) {
-                    found.put(address, limit.connections());
-                }
+                hosts.put(limit.host(), List.of(InetAddress.getAllByName(limit.host())));
             } catch (UnknownHostException e) {
-                LOG.warn(
-                        "{} has {}, whose address cannot be found: the limit of all others holds for" + " it.",
-                        NetKeys.CONNECTIONS_OF_ADDRESSES.name(),
-                        limit.host());
+                unknown.accept(ConfigKey.shown(limit.host()));
             }
         }
-        return found;
+        return hosts;
+    }
+
+    private static void refuse(String host) {
+        throw new ConfigException("%s has the host %s, which cannot be resolved: write its address, or remove it."
+                .formatted(NetKeys.CONNECTIONS_OF_ADDRESSES.name(), host));
+    }
+
+    private static void warn(String host) {
+        LOG.warn(
+                "{} has {}, whose address cannot be found: the limit of all others holds for it.",
+                NetKeys.CONNECTIONS_OF_ADDRESSES.name(),
+                host);
     }
 }

@@ -18,6 +18,7 @@ import io.odradek.broker.net.Shards;
 import io.odradek.broker.quota.MeteredHandler;
 import io.odradek.broker.quota.Quotas;
 import io.odradek.broker.replica.HostLimits;
+import io.odradek.broker.security.LoginSettings;
 import io.odradek.broker.security.SaslLogin;
 import io.odradek.broker.security.SaslMechanism;
 import io.odradek.broker.security.TokenLogins;
@@ -42,6 +43,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -73,7 +75,8 @@ final class BrokerRole implements AutoCloseable {
 
     private final BrokerConfig config;
     private final NodePlan plan;
-    private final Logins logins;
+    private final SaslFactory sasl;
+    private final Map<String, LoginSettings> logins = new HashMap<>();
     private final Encryption encryption;
     private final NetMetrics netMetrics = new NetMetrics(Monitoring.wantsBeans());
     private final Map<String, Integer> ports = new HashMap<>();
@@ -111,8 +114,11 @@ final class BrokerRole implements AutoCloseable {
                 () -> access().tokens(),
                 System::currentTimeMillis,
                 random);
-        logins = Logins.of(config, plan, random, disk, () -> access().credentials(), tokens);
-        @Nullable SaslLogin login = logins.own();
+        sasl = new SaslFactory(config, plan, random, disk);
+        for (Listener listener : plan.listeners()) {
+            logins.put(listener.name(), sasl.settings(listener.name(), () -> access().credentials(), tokens));
+        }
+        @Nullable SaslLogin login = sasl.interBrokerLogin();
         shards = new Shards(config.get(NetKeys.SHARDS));
         io = IoPool.of(config.get(NetKeys.IO_THREADS));
         transport = quorum.connect(shards.control(), config, plan, encryption);
@@ -160,7 +166,7 @@ final class BrokerRole implements AutoCloseable {
     /** As whom brokers reach each other; empty where nobody asks. */
     private Optional<Predicate<String>> brokers(@Nullable SaslLogin login) {
         Optional<Predicate<String>> likeThisOne = login != null
-                ? Optional.of(login.user()::equals)
+                ? Optional.of(user -> user.equals(login.user()))
                 : Optional.ofNullable(encryption.of(plan.interBrokerListener()))
                         .filter(Tls::asksForCertificates)
                         .map(tls -> tls.keys()::isOwn);
@@ -199,10 +205,14 @@ final class BrokerRole implements AutoCloseable {
                     listener.address().host(),
                     listener.address().port(),
                     handlers,
-                    logins.at(listener.name()),
+                    logins(listener.name()),
                     encryption.of(listener.name()));
             ports.put(listener.name(), bound.port());
         }
+    }
+
+    private LoginSettings logins(String listener) {
+        return Objects.requireNonNull(logins.get(listener), listener);
     }
 
     private static PortSettings portSettings(BrokerConfig config) {
@@ -266,7 +276,7 @@ final class BrokerRole implements AutoCloseable {
         List<OwnClient.Door> doors = endpoints().stream()
                 .map(at -> new OwnClient.Door(
                         at,
-                        logins.at(at.listener()).stream()
+                        logins(at.listener()).mechanisms().stream()
                                 .map(SaslMechanism::name)
                                 .toList()))
                 .toList();
@@ -313,7 +323,7 @@ final class BrokerRole implements AutoCloseable {
     }
 
     private void stopThreads() {
-        logins.close();
+        sasl.close();
         port.close();
         transport.close();
         shards.close();

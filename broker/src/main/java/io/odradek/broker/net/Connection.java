@@ -5,11 +5,26 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.odradek.broker.security.Failures;
+import io.odradek.broker.security.LoginAudit;
+import io.odradek.broker.security.LoginSettings;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.message.ApiVersionsRequest;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,14 +43,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** A frame that stops growing for so long gives its memory back. */
     private static final long STALLED_FRAME_MS = 30_000;
 
-    /** Whoever has not shown who he is may send requests of this size. */
-    private static final int STRANGERS_BYTES_MAX = 64 << 10;
-
-    /** So long may it take to show that. */
+    /** How long a client may take to authenticate. */
     private static final long INTRODUCTION_MS = 30_000;
-
-    /** Whoever was refused waits: guessing takes time. Apache Kafka's default, too. */
-    private static final long REFUSAL_DELAY_MS = 100;
 
     private final PortContext port;
     private final Peer peer;
@@ -56,13 +65,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean flushPending;
     private volatile boolean closed; // Asked by other threads, too.
 
-    Connection(
-            PortContext port,
-            Peer peer,
-            RequestDispatcher dispatcher,
-            Residence residence,
-            Authentication authentication) {
-        this.authentication = authentication;
+    Connection(PortContext port, Peer peer, RequestDispatcher dispatcher, Residence residence, LoginSettings logins) {
+        this.authentication = new Authentication(logins, InstantSource.system(), new LoginTransport());
         this.residence = residence;
         this.port = port;
         this.peer = peer;
@@ -130,7 +134,27 @@ final class Connection extends ChannelInboundHandlerAdapter {
         port.metrics().received(bytes.readableBytes());
         reading = true;
         frames.add(bytes);
+        if (authentication.needsPrincipal()) {
+            // Not earlier: the first bytes show that a TLS handshake is complete.
+            afterStep(authentication.buildPrincipal(), _ -> {});
+        }
         pump(context);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.cause() instanceof SSLException cause) {
+            // The message of this exception quotes what the client sent, which may be a password.
+            loginFailed(
+                    "SSL",
+                    "",
+                    cause instanceof NotSslRecordException ? "it does not use TLS" : Failures.describe(cause));
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    private void loginFailed(String mechanism, String claimedUser, String why) {
+        LoginAudit.NODE.failed(peer.listener(), mechanism, claimedUser, peer.host(), why);
     }
 
     @Override
@@ -192,8 +216,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else {
             to.change(
                     authentication.awaitsMessage() ? 0 : FrameAssembler.FRAME_BYTES_MIN,
-                    STRANGERS_BYTES_MAX,
-                    "until it has authenticated");
+                    Math.min(
+                            authentication.settings().receiveBytesMax(),
+                            port.settings().frameBytesMax()),
+                    "sasl.server.max.receive.size, until it has authenticated");
         }
     }
 
@@ -203,10 +229,25 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Responds when an authentication step completes, and resumes reading if the step ran on another thread. */
+    <T> void afterStep(CompletableFuture<T> step, Consumer<T> respond) {
+        boolean waits = !step.isDone();
+        var _ = step.thenAccept(result -> {
+                    introduced(() -> respond.accept(result));
+                    if (waits) {
+                        readOn();
+                    }
+                })
+                .exceptionally(failure -> {
+                    onLoopLater(() -> reject("its authentication failed: " + Failures.describe(failure)));
+                    return null;
+                });
+    }
+
     /** The client said something of who it is, and {@code answer} is to be sent for it. */
     void introduced(Runnable answer) {
         if (authentication.refusal().isEmpty()) {
-            if (frames != null) {
+            if (frames != null && !closed) {
                 boundFrames(frames);
             }
             answer.run();
@@ -216,7 +257,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                         answer.run();
                         reject(authentication.refusal());
                     },
-                    TimeUnit.MILLISECONDS.toNanos(REFUSAL_DELAY_MS));
+                    TimeUnit.MILLISECONDS.toNanos(authentication.settings().failureDelayMs()));
         }
     }
 
@@ -236,6 +277,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return true;
         }
         if (pauses > 0
+                || authentication.isBusy()
                 || admission.isWaiting()
                 || answers.size() >= port.settings().inFlightMax()
                 || !context.channel().isWritable()) {
@@ -345,6 +387,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (frames != null) {
             frames.close();
         }
+        authentication.closed();
         admission.close();
         answers.close();
         residence.left();
@@ -415,5 +458,34 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public String toString() {
         return peer.toString();
+    }
+
+    private final class LoginTransport implements Authentication.Transport {
+        @Override
+        public Executor loop() {
+            return Connection.this::onLoop;
+        }
+
+        @Override
+        public InetAddress address() {
+            return ((InetSocketAddress) Objects.requireNonNull(ctx).channel().remoteAddress()).getAddress();
+        }
+
+        @Override
+        public @Nullable SSLSession tlsSession() {
+            // A closed channel has lost its handlers; it must not pass for a plaintext one.
+            return residence.isEncrypted()
+                    ? Objects.requireNonNull(ctx)
+                            .pipeline()
+                            .get(SslHandler.class)
+                            .engine()
+                            .getSession()
+                    : null;
+        }
+
+        @Override
+        public void failed(String mechanism, String claimedUser, String why) {
+            loginFailed(mechanism, claimedUser, why);
+        }
     }
 }

@@ -3,15 +3,14 @@ package io.odradek.broker.net;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts connections against max.connections and max.connections.per.ip; those above are {@link
- * Guest}s. Thread-safe.
+ * Counts connections. The limits of an address and of a listener have no exceptions; a connection above the broker's {@code
+ * max.connections} becomes a {@link Guest}. Thread-safe.
  */
 final class ConnectionLimits {
-    private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
+    private final Map<InetAddress, Integer> perAddress = new HashMap<>();
     private Map<InetAddress, Integer> exceptions = Map.of();
     private final Map<String, Integer> perListener = new HashMap<>();
     private final Map<String, Integer> listenerLimits = new HashMap<>();
@@ -39,36 +38,39 @@ final class ConnectionLimits {
         listenerLimits.put(listener, limit);
     }
 
-    /** Which limit one more connection from {@code address} would break; empty: it is counted. */
+    /** The limit of the address or listener that one more connection would break; empty: it is counted until {@link #closed}. */
     synchronized String tryOpen(InetAddress address, String listener) {
-        int same = perAddress.getOrDefault(address, 0);
-        if (total >= most) {
-            return "max.connections=" + most + " are open already";
-        }
         int ofListener = listenerLimits.getOrDefault(listener, Integer.MAX_VALUE);
         if (perListener.getOrDefault(listener, 0) >= ofListener) {
             return "max.connections=" + ofListener + " of its listener are open already";
         }
         @Nullable Integer own = exceptions.get(address);
-        if (same >= (own == null ? mostPerAddress : own)) {
+        if (perAddress.getOrDefault(address, 0) >= (own == null ? mostPerAddress : own)) {
             return (own == null
                             ? "max.connections.per.ip=" + mostPerAddress
                             : "max.connections.per.ip.overrides=" + address.getHostAddress() + ":" + own)
                     + " are open from its address already";
         }
-        total++;
         perListener.merge(listener, 1, Integer::sum);
-        perAddress.put(address, same + 1);
+        perAddress.merge(address, 1, Integer::sum);
         return "";
     }
 
     synchronized void closed(InetAddress address, String listener) {
-        total--;
         perListener.merge(listener, -1, Integer::sum);
         perAddress.computeIfPresent(address, (_, n) -> n == 1 ? null : n - 1);
     }
 
-    synchronized int open() {
-        return total;
+    /** The broker's limit, if it is reached; empty: the caller has a slot until {@link #releaseSlot}. */
+    synchronized String tryTakeSlot() {
+        if (total >= most) {
+            return "max.connections=" + most + " are open already";
+        }
+        total++;
+        return "";
+    }
+
+    synchronized void releaseSlot() {
+        total--;
     }
 }

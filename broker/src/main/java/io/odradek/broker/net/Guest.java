@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection above the limits, which its requests must show to be a broker's or an
+ * A connection above the broker's {@code max.connections}, which its requests must show to be a broker's or an
  * administrator's. Confined to its connection's loop, except {@link #giveWay}.
  */
 final class Guest {
@@ -66,7 +66,6 @@ final class Guest {
     private final Reserve reserve;
     private final SocketChannel channel;
     private final InetSocketAddress remote;
-    private final String listener;
     private final String limit;
     private Rank rank = Rank.STRANGER;
     private @Nullable Future<?> patience;
@@ -75,7 +74,7 @@ final class Guest {
     private boolean ordinary;
 
     /**
-     * @param limit the one it is above, in the words of {@link ConnectionLimits#tryOpen}
+     * @param limit the one it is above, in the words of {@link ConnectionLimits#tryTakeSlot}
      */
     Guest(
             PortContext port,
@@ -83,9 +82,7 @@ final class Guest {
             Reserve reserve,
             SocketChannel channel,
             InetSocketAddress remote,
-            String listener,
             String limit) {
-        this.listener = listener;
         this.port = port;
         this.limits = limits;
         this.reserve = reserve;
@@ -112,7 +109,7 @@ final class Guest {
         if (request instanceof FetchRequest fetch && isOfBroker(fetch)) {
             return rank == Rank.BROKER || isNow(Rank.BROKER);
         }
-        if (!limits.tryOpen(remote.getAddress(), listener).isEmpty()) {
+        if (!limits.tryTakeSlot().isEmpty()) {
             return false;
         }
         ordinary = true;
@@ -156,7 +153,7 @@ final class Guest {
     private void left() {
         shown();
         if (ordinary) {
-            limits.closed(remote.getAddress(), listener);
+            limits.releaseSlot();
         } else {
             var _ = reserve.leave(this, rank);
         }

@@ -13,6 +13,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.unix.Errors;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.odradek.broker.security.LoginSettings;
 import io.odradek.broker.security.SaslMechanism;
 import io.odradek.broker.tls.Tls;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,21 +140,27 @@ public final class KafkaPort implements AutoCloseable {
         return open(listener, host, port, handlers, List.of(), null);
     }
 
-    /**
-     * Binds a listener and begins to accept.
-     *
-     * @param host empty: every address
-     * @param mechanisms one of which every client must authenticate by, if there are any
-     * @param tls null: nothing is encrypted
-     * @throws IOException when the address is taken or not this computer's; one sentence
-     */
-    public synchronized Bound open(
+    /** {@link #open} with the default login settings. */
+    public Bound open(
             String listener,
             String host,
             int port,
             HandlerRegistry handlers,
             List<SaslMechanism> mechanisms,
             @Nullable Tls tls)
+            throws IOException {
+        return open(listener, host, port, handlers, LoginSettings.of(mechanisms), tls);
+    }
+
+    /**
+     * Binds a listener and begins to accept.
+     *
+     * @param host empty: every address
+     * @param tls null: nothing is encrypted
+     * @throws IOException when the address is taken or not this computer's; one sentence
+     */
+    public synchronized Bound open(
+            String listener, String host, int port, HandlerRegistry handlers, LoginSettings logins, @Nullable Tls tls)
             throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(shards.group())
@@ -166,7 +172,7 @@ public final class KafkaPort implements AutoCloseable {
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_MARKS)
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.reads())
                 .handler(new PacedAccept(pace, listener))
-                .childHandler(new Accepting(listener, handlers, mechanisms, tls));
+                .childHandler(new Accepting(listener, handlers, logins, tls));
         if (context.settings().sendBufferBytes() > 0) {
             bootstrap.childOption(ChannelOption.SO_SNDBUF, context.settings().sendBufferBytes());
         }
@@ -238,13 +244,13 @@ public final class KafkaPort implements AutoCloseable {
     private final class Accepting extends ChannelInitializer<SocketChannel> {
         private final String listener;
         private final HandlerRegistry handlers;
-        private final List<SaslMechanism> mechanisms;
+        private final LoginSettings logins;
         private final @Nullable Tls tls;
         private final RequestDispatcher usual;
 
-        Accepting(String listener, HandlerRegistry handlers, List<SaslMechanism> mechanisms, @Nullable Tls tls) {
+        Accepting(String listener, HandlerRegistry handlers, LoginSettings logins, @Nullable Tls tls) {
             this.tls = tls;
-            this.mechanisms = List.copyOf(mechanisms);
+            this.logins = logins;
             this.listener = listener;
             this.handlers = handlers;
             this.usual = new RequestDispatcher(handlers, null);
@@ -276,23 +282,33 @@ public final class KafkaPort implements AutoCloseable {
                 var _ = channel.eventLoop().schedule(close, Math.min(early, EARLY_NANOS_MAX), TimeUnit.NANOSECONDS);
                 return;
             }
+            String exceeded = limits.tryOpen(remote.getAddress(), listener);
+            if (!exceeded.isEmpty()) {
+                context.rejected(peer, exceeded);
+                var _ = channel.close();
+                return;
+            }
+            var _ = channel.closeFuture().addListener(_ -> limits.closed(remote.getAddress(), listener));
+
             RequestDispatcher dispatcher = usual;
-            String limit = limits.tryOpen(remote.getAddress(), listener);
+            String limit = limits.tryTakeSlot();
             if (limit.isEmpty()) {
-                var _ = channel.closeFuture().addListener(_ -> limits.closed(remote.getAddress(), listener));
+                var _ = channel.closeFuture().addListener(_ -> limits.releaseSlot());
             } else {
-                Guest guest = new Guest(context, limits, reserve, channel, remote, listener, limit);
+                Guest guest = new Guest(context, limits, reserve, channel, remote, limit);
                 guest.enter();
                 dispatcher = new RequestDispatcher(handlers, guest);
             }
 
-            Authentication authentication = new Authentication(mechanisms, InstantSource.system());
+            Residence residence = new Residence(shards.of(channel.eventLoop()), tls != null);
+            Connection connection = new Connection(context, peer, dispatcher, residence, logins);
             if (tls != null) {
                 channel.pipeline()
-                        .addLast(tls.accept(channel.alloc()), new TlsGreeting(context, peer, tls, authentication));
+                        .addLast(
+                                tls.accept(channel.alloc()),
+                                new TlsGreeting(context, peer, tls, connection.authentication()));
             }
-            Residence residence = new Residence(shards.of(channel.eventLoop()), tls != null);
-            channel.pipeline().addLast(new Connection(context, peer, dispatcher, residence, authentication));
+            channel.pipeline().addLast(connection);
         }
     }
 }

@@ -74,7 +74,7 @@ public final class PeerClient implements PeerTransport {
         if (!(shard instanceof LoopShard loop)) {
             throw new IllegalArgumentException("no event loop: " + shard);
         }
-        PeerConnection connection = new PeerConnection(clientId, memory, events, login);
+        PeerConnection connection = new PeerConnection(clientId, host, memory, events, login);
         // The control loop always runs on NIO.
         boolean epoll = shards.epoll() && !shard.equals(shards.control());
         Bootstrap bootstrap = options.applyTo(new Bootstrap())

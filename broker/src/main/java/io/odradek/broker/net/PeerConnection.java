@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.odradek.broker.security.KerberosMechanism;
 import io.odradek.broker.security.SaslLogin;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.MalformedMessageException;
@@ -28,12 +29,16 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
 
     private static final int INTRODUCTION_MS = 2000;
 
+    /** Includes a request to the KDC. */
+    private static final int KERBEROS_INTRODUCTION_MS = 15_000;
+
     /** After this part of the time for which the other knows who this is, it hears so again: its answers may have to wait. */
     private static final double SESSION_PART = 0.5;
 
     private record Sent(ApiKey key, short version, int correlationId) {}
 
     private final String clientId;
+    private final String host;
     private final PeerMemory memory;
     private final Events events;
     private final @Nullable SaslLogin login;
@@ -51,7 +56,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     /**
      * @param login how it authenticates, where it has to
      */
-    PeerConnection(String clientId, PeerMemory memory, Events events, @Nullable SaslLogin login) {
+    PeerConnection(String clientId, String host, PeerMemory memory, Events events, @Nullable SaslLogin login) {
+        this.host = host;
         this.login = login;
         this.clientId = clientId;
         this.memory = memory;
@@ -80,8 +86,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         if (login == null) {
             events.connected();
         } else {
-            introduce(login);
-            later(context, INTRODUCTION_MS, () -> {
+            introduce(context, login);
+            boolean kerberos = login.mechanism().equals(KerberosMechanism.NAME);
+            later(context, kerberos ? KERBEROS_INTRODUCTION_MS : INTRODUCTION_MS, () -> {
                 if (!known) {
                     end("it did not answer this broker's login in time");
                 }
@@ -89,9 +96,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         }
     }
 
-    private void introduce(SaslLogin by) {
+    private void introduce(ChannelHandlerContext context, SaslLogin by) {
         if (!closed) {
-            introduction = new PeerIntroduction(this, by);
+            introduction = new PeerIntroduction(this, by, host, context.executor());
             introduction.begin();
         }
     }
@@ -110,7 +117,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         ChannelHandlerContext context = ctx;
         SaslLogin by = login;
         if (sessionMs > 0 && context != null && by != null) {
-            later(context, (long) (sessionMs * SESSION_PART), () -> introduce(by));
+            later(context, (long) (sessionMs * SESSION_PART), () -> introduce(context, by));
         }
         if (!known) {
             known = true;

@@ -1,6 +1,7 @@
 package io.odradek.broker.net;
 
 import com.google.protobuf.ByteString;
+import io.odradek.broker.security.Failures;
 import io.odradek.broker.security.SaslLogin;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -9,6 +10,9 @@ import io.odradek.wire.message.SaslAuthenticateResponse;
 import io.odradek.wire.message.SaslHandshakeRequest;
 import io.odradek.wire.message.SaslHandshakeResponse;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** Shows another broker who this one is: first of all, and when that ends. Confined to its connection's loop. */
 final class PeerIntroduction {
@@ -17,12 +21,14 @@ final class PeerIntroduction {
 
     private final PeerConnection connection;
     private final SaslLogin login;
+    private final Executor loop;
     private final SaslLogin.Conversation conversation;
 
-    PeerIntroduction(PeerConnection connection, SaslLogin login) {
+    PeerIntroduction(PeerConnection connection, SaslLogin login, String host, Executor loop) {
+        this.loop = loop;
         this.connection = connection;
         this.login = login;
-        this.conversation = login.begin();
+        this.conversation = login.begin(host);
     }
 
     void begin() {
@@ -32,7 +38,7 @@ final class PeerIntroduction {
     void response(Response response) {
         switch (response) {
             case SaslHandshakeResponse handshake
-            when handshake.errorCode() == ErrorCode.NONE.code() -> say(conversation.first());
+            when handshake.errorCode() == ErrorCode.NONE.code() -> after(conversation.firstAsync(), this::say);
             case SaslHandshakeResponse handshake ->
                 connection.end("it does not take this broker's sasl.mechanism.inter.broker.protocol, %s, but %s"
                         .formatted(login.mechanism(), String.join(", ", handshake.mechanisms())));
@@ -45,13 +51,22 @@ final class PeerIntroduction {
     }
 
     private void hear(SaslAuthenticateResponse answer) {
-        try {
-            conversation
-                    .next(ByteString.copyFrom(answer.authBytes()))
-                    .ifPresentOrElse(this::say, () -> connection.introduced(answer.sessionLifetimeMs()));
-        } catch (SaslLogin.RefusedException e) {
-            connection.end(String.valueOf(e.getMessage()));
-        }
+        after(
+                conversation.nextAsync(ByteString.copyFrom(answer.authBytes())),
+                next -> next.ifPresentOrElse(this::say, () -> connection.introduced(answer.sessionLifetimeMs())));
+    }
+
+    /** Continues on the loop, since Kerberos steps complete on other threads. */
+    private <T> void after(CompletableFuture<T> step, Consumer<T> next) {
+        var _ = step.whenCompleteAsync(
+                (result, failure) -> {
+                    if (failure != null) {
+                        connection.end(Failures.describe(failure));
+                    } else if (!connection.isClosed()) {
+                        next.accept(result);
+                    }
+                },
+                loop);
     }
 
     private void say(ByteString message) {

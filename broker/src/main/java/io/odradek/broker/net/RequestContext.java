@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param judgedBy the ACLs by which it was let in, always the same object for the same ones; null
  *     where there are none
  * @param rights for topics that the request does not name
+ * @param pluginPrincipal the object that a principal builder returned, for an authorizer plug-in; null without a builder
  */
 public record RequestContext(
         short apiVersion,
@@ -26,7 +27,8 @@ public record RequestContext(
         Shard shard,
         ClientSoftware software,
         @Nullable Object judgedBy,
-        TopicRights rights) {
+        TopicRights rights,
+        @Nullable Object pluginPrincipal) {
     /** Who did not say who he is. */
     static final String ANONYMOUS = "User:ANONYMOUS";
 
@@ -45,6 +47,20 @@ public record RequestContext(
                 TopicRights.ALL);
     }
 
+    public RequestContext(
+            short apiVersion,
+            String clientId,
+            String clientHost,
+            String principal,
+            boolean byToken,
+            String listener,
+            Shard shard,
+            ClientSoftware software,
+            @Nullable Object judgedBy,
+            TopicRights rights) {
+        this(apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, judgedBy, rights, null);
+    }
+
     /** Whether it showed by itself who it is, without a token that somebody else may have passed on. */
     public boolean isKnown() {
         return !byToken && !principal.equals(ANONYMOUS);
@@ -57,11 +73,32 @@ public record RequestContext(
 
     /** For work that a client triggers but that the cluster needs for itself. */
     public RequestContext asInternal() {
-        return new RequestContext(apiVersion, clientId, "", principal, listener, shard);
+        return new RequestContext(
+                apiVersion,
+                clientId,
+                "",
+                principal,
+                false,
+                listener,
+                shard,
+                ClientSoftware.UNKNOWN,
+                null,
+                TopicRights.ALL,
+                pluginPrincipal);
     }
 
     public RequestContext judgedBy(Object acls, TopicRights granted) {
         return new RequestContext(
-                apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, acls, granted);
+                apiVersion,
+                clientId,
+                clientHost,
+                principal,
+                byToken,
+                listener,
+                shard,
+                software,
+                acls,
+                granted,
+                pluginPrincipal);
     }
 }

@@ -122,17 +122,20 @@ final class RequestDispatcher {
     /** A client shows who it is, or does so again. */
     private static void introduce(Connection connection, Request body, Exchange exchange) {
         Authentication who = connection.authentication();
-        Optional<? extends Response> answer = body instanceof SaslHandshakeRequest handshake
-                ? Optional.of(who.choose(handshake, exchange.version))
-                : who.hear((SaslAuthenticateRequest) body);
-        connection.introduced(() -> answer.ifPresentOrElse(exchange::reply, exchange::noReply));
+        if (body instanceof SaslHandshakeRequest handshake) {
+            Response answer = who.choose(handshake, exchange.version);
+            connection.introduced(() -> exchange.reply(answer));
+        } else {
+            connection.afterStep(
+                    who.hear((SaslAuthenticateRequest) body),
+                    answer -> answer.ifPresentOrElse(exchange::reply, exchange::noReply));
+        }
     }
 
     private static void hear(Connection connection, ByteBuf frame, @Nullable MemoryBudget charged) {
         ByteString message = ByteString.copyFrom(frame.nioBuffer());
         Exchange.free(frame, charged);
-        Optional<ByteString> answer = connection.authentication().hear(message);
-        connection.introduced(() -> answer.ifPresent(connection::send));
+        connection.afterStep(connection.authentication().hear(message), answer -> answer.ifPresent(connection::send));
     }
 
     private static RequestContext context(Connection connection, RequestHeader header) {
@@ -148,7 +151,8 @@ final class RequestDispatcher {
                 connection.shard(),
                 connection.software(),
                 null,
-                TopicRights.ALL);
+                TopicRights.ALL,
+                connection.authentication().pluginPrincipal());
     }
 
     @SuppressWarnings({"unchecked", "CatchingUnchecked"

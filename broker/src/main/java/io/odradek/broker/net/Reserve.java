@@ -5,8 +5,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Connections above {@code max.connections} and {@code max.connections.per.ip}, so that clients who
- * fill those never shut out brokers or the administrator who could change them. Thread-safe: one
+ * Connections above {@code max.connections}, so that clients who
+ * fill it never shut out brokers or the administrator who could change it. Thread-safe: one
  * lock guards the queues.
  *
  * <p>Each {@link Rank} has its own places, and where they are full the one that has held its place

@@ -8,6 +8,11 @@ import java.util.Set;
  * @param audiences for one of which it must be; none: for anybody
  * @param issuer who must have made it; empty: anybody whose keys are known
  * @param userClaim where it names its bearer
+ * @param scopeClaim where it has its scope
  * @param skewSeconds by which clocks may differ
  */
-public record BearerRules(Set<String> audiences, String issuer, String userClaim, int skewSeconds) {}
+public record BearerRules(Set<String> audiences, String issuer, String userClaim, String scopeClaim, int skewSeconds) {
+    public BearerRules(Set<String> audiences, String issuer, String userClaim, int skewSeconds) {
+        this(audiences, issuer, userClaim, "scope", skewSeconds);
+    }
+}

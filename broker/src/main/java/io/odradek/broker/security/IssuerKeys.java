@@ -1,9 +1,15 @@
 package io.odradek.broker.security;
 
+import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import java.io.IOException;
 import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,21 +91,36 @@ public final class IssuerKeys {
      */
     private boolean read(boolean complains) {
         try {
-            JWKSet read = JWKSet.parse(source.read());
+            JWKSet read = parse(source.read());
             if (read.isEmpty()) {
-                throw new ParseException("there is no key in it", 0);
+                throw new ParseException("there is no usable key in it", 0);
             }
             keys = read;
             return true;
-        } catch (IOException | ParseException e) {
+        } catch (IOException | ParseException | RuntimeException e) {
             if (complains) {
                 LOG.warn(
                         "Cannot read the keys of tokens from {}: {}. Trying again; whoever logs in by OAUTHBEARER with another key than those known has to wait.",
                         source.name(),
-                        e.getMessage());
+                        Failures.describe(e));
             }
             return false;
         }
+    }
+
+    /** Skips a key that cannot be parsed (RFC 7517, section 5), so that it does not invalidate the others. */
+    private static JWKSet parse(String json) throws ParseException {
+        Map<String, Object> @Nullable [] entries =
+                JSONObjectUtils.getJSONObjectArray(JSONObjectUtils.parse(json), "keys");
+        List<JWK> usable = new ArrayList<>();
+        for (int i = 0; entries != null && i < entries.length; i++) {
+            try {
+                usable.add(JWK.parse(entries[i]));
+            } catch (ParseException | RuntimeException e) {
+                LOG.debug("Skipped key {} of a JWKS: {}", i, Failures.describe(e));
+            }
+        }
+        return new JWKSet(usable);
     }
 
     private synchronized void await(long ms) throws InterruptedException {

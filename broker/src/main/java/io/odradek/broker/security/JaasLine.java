@@ -1,58 +1,70 @@
 package io.odradek.broker.security;
 
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SequencedMap;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 
 /**
- * The value of a {@code sasl.jaas.config}: {@code Module required name="value" ...;}. Its options are
- * read, its module is never loaded.
+ * One login module of a JAAS configuration: {@code Module required name="value" ...;}.
  *
- * @param module the last part of its class name
+ * @param module its class name as written
  */
-public record JaasLine(String module, Map<String, String> options) {
-    private static final Set<String> FLAGS = Set.of("required", "requisite", "sufficient", "optional");
-    private static final Pattern HEAD = Pattern.compile("\\s*([\\w.$]+)\\s+(\\w+)\\b");
-    /** Possessive, for a value may be long, and each step that could be taken back costs stack. */
-    private static final Pattern OPTION = Pattern.compile(
-            "\\s*([\\w.-]+)\\s*=\\s*(?:\"((?:[^\"\\\\]|\\\\.)*+)\"|'((?:[^'\\\\]|\\\\.)*+)'|([^\\s\"';]+))");
+public record JaasLine(String module, LoginModuleControlFlag flag, Map<String, String> options) {
+    private static final Map<String, LoginModuleControlFlag> FLAGS = Map.of(
+            "required", LoginModuleControlFlag.REQUIRED,
+            "requisite", LoginModuleControlFlag.REQUISITE,
+            "sufficient", LoginModuleControlFlag.SUFFICIENT,
+            "optional", LoginModuleControlFlag.OPTIONAL);
 
-    private static final Pattern END = Pattern.compile("\\s*;\\s*");
+    public JaasLine {
+        options = Map.copyOf(options);
+    }
 
     /**
+     * Parses the value of a {@code sasl.jaas.config}.
+     *
      * @throws IllegalArgumentException with a clause that says what is wrong, and shows no secret
      */
     public static JaasLine parse(String text) {
-        Matcher at = HEAD.matcher(text);
-        if (!at.lookingAt() || !FLAGS.contains(at.group(2).toLowerCase(Locale.ROOT))) {
+        JaasScanner in = new JaasScanner(text);
+        String module = in.name();
+        LoginModuleControlFlag flag = FLAGS.get(in.name().toLowerCase(Locale.ROOT));
+        if (module.isEmpty() || flag == null) {
             throw new IllegalArgumentException("it must begin with the name of a login module and the word required");
         }
-        String module = at.group(1).substring(at.group(1).lastIndexOf('.') + 1);
-        SequencedMap<String, String> options = new LinkedHashMap<>();
-        int position = at.end();
-        at.usePattern(OPTION);
-        while (at.region(position, text.length()).lookingAt()) {
-            String quoted = at.group(2) != null ? at.group(2) : at.group(3);
-            options.put(at.group(1), quoted == null ? at.group(4) : quoted.replaceAll("\\\\(.)", "$1"));
-            position = at.end();
+        Map<String, String> options = new HashMap<>();
+        for (int count = 1; !in.accept(';'); count++) {
+            if (in.atEnd()) {
+                throw new IllegalArgumentException("the semicolon at the end is missing");
+            }
+            String name = in.name();
+            if (name.isEmpty() || !in.accept('=')) {
+                throw new IllegalArgumentException("option %d must have the form name=\"value\"".formatted(count));
+            }
+            options.put(name, in.value());
         }
-        if (!at.usePattern(END).region(position, text.length()).matches()) {
-            throw new IllegalArgumentException(
-                    options.isEmpty()
-                            ? "after the word required come options, as username=\"anna\", and a semicolon"
-                            : "what follows the option %s must be another, as name=\"value\", or the semicolon at the end"
-                                    .formatted(options.sequencedKeySet().getLast()));
+        if (!in.atEnd()) {
+            throw new IllegalArgumentException("it must have exactly one login module, and end with its semicolon");
         }
-        return new JaasLine(module, options);
+        return new JaasLine(module, flag, options);
+    }
+
+    /** An entry of a JAAS file. */
+    public static JaasLine of(AppConfigurationEntry entry) {
+        Map<String, String> options = new HashMap<>();
+        entry.getOptions().forEach((name, value) -> options.put(name, String.valueOf(value)));
+        return new JaasLine(entry.getLoginModuleName().strip(), entry.getControlFlag(), options);
+    }
+
+    public AppConfigurationEntry toEntry() {
+        return new AppConfigurationEntry(module, flag, options);
     }
 
     /** Nothing of the options is for logs. */
     @Override
     public String toString() {
-        return module + options.keySet();
+        return "JaasLine[" + module + "]";
     }
 }

@@ -11,7 +11,7 @@ public record PlainLogin(String user, String password) implements SaslLogin {
     }
 
     @Override
-    public Conversation begin() {
+    public Conversation begin(String host) {
         return new Conversation() {
             @Override
             public ByteString first() {

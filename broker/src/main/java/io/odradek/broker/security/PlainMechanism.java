@@ -32,12 +32,27 @@ public final class PlainMechanism implements SaslMechanism {
 
     @Override
     public Conversation begin() {
-        return this::answer;
+        return new Exchange();
     }
 
-    private Turn answer(ByteString message) {
-        String[] parts = message.toStringUtf8().split("\0", -1);
-        if (parts.length != 3 || parts[1].isEmpty()) {
+    private final class Exchange implements Conversation {
+        private String claimedUser = "";
+
+        @Override
+        public Turn next(ByteString message) {
+            String[] parts = message.toStringUtf8().split("\0", -1);
+            claimedUser = parts.length == 3 ? parts[1] : "";
+            return answer(parts);
+        }
+
+        @Override
+        public String claimedUser() {
+            return claimedUser;
+        }
+    }
+
+    private Turn answer(String[] parts) {
+        if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
             return new Turn.Refused("it sent something else than a name and a password");
         }
         String user = parts[1];

@@ -1,7 +1,10 @@
 package io.odradek.broker.security;
 
 import com.google.protobuf.ByteString;
+import io.odradek.wire.plugin.SaslIdentity;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A mechanism whose users show again who they are, as {@code connections.max.reauth.ms} has it.
@@ -33,10 +36,39 @@ public record RenewedMechanism(SaslMechanism mechanism, long sessionMs, InstantS
 
         @Override
         public Turn next(ByteString message) {
-            Turn turn = conversation.next(message);
-            return turn instanceof Turn.Accepted(ByteString last, String user, long until)
-                    ? new Turn.Accepted(last, user, Math.min(until, clock.millis() + sessionMs))
+            return limited(conversation.next(message));
+        }
+
+        @Override
+        public CompletableFuture<Turn> nextAsync(ByteString message) {
+            return conversation.nextAsync(message).thenApply(this::limited);
+        }
+
+        private Turn limited(Turn turn) {
+            long now = clock.millis();
+            return turn instanceof Turn.Accepted(ByteString last, String user, long until) && until - now > sessionMs
+                    ? new Turn.Accepted(last, user, now + sessionMs)
                     : turn;
+        }
+
+        @Override
+        public String claimedUser() {
+            return conversation.claimedUser();
+        }
+
+        @Override
+        public Optional<String> pendingRefusal() {
+            return conversation.pendingRefusal();
+        }
+
+        @Override
+        public Optional<String> errorMessage() {
+            return conversation.errorMessage();
+        }
+
+        @Override
+        public SaslIdentity identity(String name, String user) {
+            return conversation.identity(name, user);
         }
 
         @Override

@@ -1,28 +1,59 @@
 package io.odradek.broker.security;
 
 import com.google.protobuf.ByteString;
+import io.odradek.controller.image.AccessImage.ScramCredential;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
-/** How this broker shows others who it is. Thread-safe. */
+/** The client side of a SASL mechanism, with which this node authenticates to others. Thread-safe. */
 public interface SaslLogin {
     /** The mechanism's name. */
     String mechanism();
 
-    /** As whom. */
+    /** The user that other nodes see. */
     String user();
 
-    Conversation begin();
+    /** For SCRAM, a credential that accepts this login, for controllers that cannot read the metadata yet. */
+    default Optional<ScramCredential> credential() {
+        return Optional.empty();
+    }
 
-    /** With one broker, in turns that begin with this one's. */
+    /**
+     * Does not block.
+     *
+     * @param host the name under which the other node is reached; Kerberos requests a ticket for it
+     */
+    Conversation begin(String host);
+
+    /** With one node, in turns that begin with this one's. Event loops use the asynchronous methods. */
     interface Conversation {
-        ByteString first();
+        /** May block. */
+        ByteString first() throws RefusedException;
 
         /**
-         * The next message; empty when all is said.
+         * The next message; empty when the login is complete. May block.
          *
-         * @throws RefusedException when the other is not who it should be
+         * @throws RefusedException when the other node is not the expected one
          */
         Optional<ByteString> next(ByteString answer) throws RefusedException;
+
+        /** {@link #first} without blocking; completes on any thread. */
+        default CompletableFuture<ByteString> firstAsync() {
+            try {
+                return CompletableFuture.completedFuture(first());
+            } catch (RefusedException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
+
+        /** {@link #next} without blocking; completes on any thread. */
+        default CompletableFuture<Optional<ByteString>> nextAsync(ByteString answer) {
+            try {
+                return CompletableFuture.completedFuture(next(answer));
+            } catch (RefusedException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
     }
 
     final class RefusedException extends Exception {

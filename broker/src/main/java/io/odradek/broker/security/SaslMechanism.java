@@ -1,6 +1,10 @@
 package io.odradek.broker.security;
 
 import com.google.protobuf.ByteString;
+import io.odradek.wire.plugin.SaslIdentity;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** A way for clients to show who they are. Thread-safe. */
 public interface SaslMechanism {
@@ -15,7 +19,35 @@ public interface SaslMechanism {
 
     /** With one client, in turns that begin with the client's. */
     interface Conversation {
+        /** May block; event loops call {@link #nextAsync}. */
         Turn next(ByteString message);
+
+        /** Never blocks, and completes on any thread. Mechanisms that block override it. */
+        default CompletableFuture<Turn> nextAsync(ByteString message) {
+            return CompletableFuture.completedFuture(message)
+                    .thenApply(this::next)
+                    .exceptionally(e -> new Turn.Refused("its message cannot be processed: " + Failures.describe(e)));
+        }
+
+        /** The unverified name that the client gave, for the audit log; empty if unknown. */
+        default String claimedUser() {
+            return "";
+        }
+
+        /** The reason, if the last challenge was an error report that the client has yet to acknowledge. */
+        default Optional<String> pendingRefusal() {
+            return Optional.empty();
+        }
+
+        /** The error for a refused client, if it is not the mechanism's {@link SaslMechanism#refusal}. */
+        default Optional<String> errorMessage() {
+            return Optional.empty();
+        }
+
+        /** What a principal builder sees of a client that was accepted as {@code user}. */
+        default SaslIdentity identity(String mechanism, String user) {
+            return new SaslIdentity(mechanism, user, null, isByToken() ? Map.of("tokenauth", "true") : Map.of(), null);
+        }
 
         /** Whether the client shows a delegation token (KIP-48). */
         default boolean isByToken() {

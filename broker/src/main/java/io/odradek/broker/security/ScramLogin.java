@@ -1,6 +1,7 @@
 package io.odradek.broker.security;
 
 import com.google.protobuf.ByteString;
+import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.ScramHash;
 import java.util.Base64;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScramLogin implements SaslLogin {
     private static final Pattern CHALLENGE = Pattern.compile("r=([^,]+),s=([^,]+),i=([1-9]\\d{0,5})(?:,.*)?");
     private static final int NONCE_BYTES = 24;
+    private static final int OWN_ITERATIONS = 4096;
 
     /** Who asks for more only wants to keep this broker busy. */
     private static final int ITERATIONS_MAX = 100_000;
@@ -45,7 +47,15 @@ public final class ScramLogin implements SaslLogin {
     }
 
     @Override
-    public Conversation begin() {
+    public Optional<ScramCredential> credential() {
+        byte[] bytes = new byte[NONCE_BYTES];
+        random.nextBytes(bytes);
+        ByteString salt = ByteString.copyFrom(bytes);
+        return Optional.of(hash.credential(salt, hash.saltedPassword(password, salt, OWN_ITERATIONS), OWN_ITERATIONS));
+    }
+
+    @Override
+    public Conversation begin(String host) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         String name = user.replace("=", "=3D").replace(",", "=2C");

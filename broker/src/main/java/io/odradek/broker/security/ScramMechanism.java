@@ -84,6 +84,11 @@ public final class ScramMechanism implements SaslMechanism {
             return byToken;
         }
 
+        @Override
+        public String claimedUser() {
+            return challenged == null ? "" : challenged.user;
+        }
+
         private Turn first(String message) {
             Matcher first = FIRST.matcher(message);
             if (!first.matches()) {

@@ -1,6 +1,6 @@
 /**
- * Who a peer is: the mechanisms of SASL as pure conversations, message in, message out. No sockets, and
- * no classes loaded because a configuration names them.
+ * Authentication: both sides of the SASL mechanisms as conversations, message in, message out, and the credentials they need.
+ * Steps that block run on {@link io.odradek.broker.security.BlockingSteps}.
  */
 @NullMarked
 package io.odradek.broker.security;

@@ -7,9 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.security.IssuerKeys;
+import io.odradek.broker.security.BlockingSteps;
 import io.odradek.broker.security.PlainLogin;
-import io.odradek.broker.security.PublishedKeys;
 import io.odradek.broker.security.SaslMechanism;
 import io.odradek.broker.security.TokenLogins;
 import io.odradek.controller.image.config.ConfigException;
@@ -38,11 +37,11 @@ final class SaslPlanTest {
 
     private SaslPlan plan() {
         BrokerConfig config = BrokerConfig.of(properties);
+        BlockingSteps steps = new BlockingSteps(Runnable::run, 10_000);
         return new SaslPlan(
                 config,
                 NodePlan.of(config),
-                new SplittableRandom(1),
-                (where, pace) -> new IssuerKeys(new PublishedKeys(where, new NioDisk()), pace));
+                new SaslRuntime(new SplittableRandom(1), new NioDisk(), steps, steps, (_, _) -> {}));
     }
 
     private List<String> mechanisms(String listener) {
@@ -52,8 +51,8 @@ final class SaslPlanTest {
     }
 
     private String refusal() {
-        SaslPlan plan = plan();
         return String.valueOf(assertThrows(ConfigException.class, () -> {
+                    SaslPlan plan = plan();
                     var _ = plan.mechanisms("CLIENTS", Map::of, TOKENS);
                     var _ = plan.login();
                 })
@@ -98,8 +97,8 @@ final class SaslPlanTest {
         assertTrue(refusal().contains("sasl.oauthbearer.allow.unverified.issuer=true"), refusal());
         properties.put("listener.name.clients.sasl.oauthbearer.expected.issuer", "https://issuer.test");
         assertEquals(List.of("OAUTHBEARER"), mechanisms("CLIENTS"));
-        properties.put("listener.name.clients.oauthbearer.sasl.server.callback.handler.class", "com.example.Mine");
-        assertTrue(refusal().contains("no classes are loaded into the broker"), refusal());
+        properties.put("listener.name.clients.oauthbearer.sasl.oauthbearer.jwt.validator.class", "com.example.Mine");
+        assertTrue(refusal().contains("custom classes are not supported"), refusal());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.odradek.broker.security.LoginSettings;
 import io.odradek.broker.security.PlainMechanism;
 import io.odradek.broker.security.RenewedMechanism;
 import io.odradek.broker.security.SaslMechanism;
@@ -23,8 +24,12 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +43,32 @@ final class AuthenticationTest {
 
     private static final long SESSION_MS = 10_000;
 
+    private static final class Transport implements Authentication.Transport {
+        final List<String> failures = new ArrayList<>();
+
+        @Override
+        public Executor loop() {
+            return Runnable::run;
+        }
+
+        @Override
+        public InetAddress address() {
+            return InetAddress.getLoopbackAddress();
+        }
+
+        @Override
+        public @Nullable SSLSession tlsSession() {
+            return null;
+        }
+
+        @Override
+        public void failed(String mechanism, String claimedUser, String why) {
+            failures.add(mechanism + " " + claimedUser);
+        }
+    }
+
     private long now = 1_000_000;
+    private final Transport transport = new Transport();
     private final Authentication authentication = authentication(PLAIN);
     private final Shards shards = new Shards(1);
     private final KafkaPort port =
@@ -46,7 +76,7 @@ final class AuthenticationTest {
     private int at;
 
     private Authentication authentication(SaslMechanism mechanism) {
-        return new Authentication(List.of(mechanism), () -> Instant.ofEpochMilli(now));
+        return new Authentication(LoginSettings.of(List.of(mechanism)), () -> Instant.ofEpochMilli(now), transport);
     }
 
     @BeforeEach
@@ -106,6 +136,7 @@ final class AuthenticationTest {
         assertEquals(
                 "its authentication by PLAIN failed: the password of user 'anna' is another", authentication.refusal());
         assertFalse(authentication.isDone());
+        assertEquals(List.of("PLAIN anna"), transport.failures);
     }
 
     @Test
@@ -152,7 +183,7 @@ final class AuthenticationTest {
     }
 
     private static SaslAuthenticateResponse hear(Authentication at, String message) {
-        return at.hear(message(message)).orElseThrow();
+        return at.hear(message(message)).join().orElseThrow();
     }
 
     @Test

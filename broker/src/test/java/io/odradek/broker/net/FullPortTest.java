@@ -1,12 +1,14 @@
 package io.odradek.broker.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.support.KafkaClient;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.DescribeConfigsRequest;
@@ -129,16 +131,47 @@ final class FullPortTest {
         first.call(HEARTBEAT, 3, HeartbeatResponse.class);
     }
 
+    private void nobodyIsServed() throws IOException {
+        for (Request request : List.of(HELLO, QUESTION, fetch(2))) {
+            KafkaClient another = client();
+            assertThrows(IOException.class, () -> another.call(request, 4, Response.class), request::toString);
+        }
+    }
+
     @Test
-    void soDoThoseWhoTakeAllOfOneAddress() throws Exception {
+    void theLimitOfAnAddressHasNoExceptions() throws Exception {
         open(100, 1);
         client().call(HEARTBEAT, 3, HeartbeatResponse.class);
-        onlyBrokersAndAdministratorsAreServed();
+        nobodyIsServed();
+    }
+
+    @Test
+    void overflowConnectionsCountAgainstTheirAddress() throws Exception {
+        open(0, 2);
+        isServed(client(), client());
+        nobodyIsServed();
+    }
+
+    @Test
+    void theLimitOfAListenerHasNoExceptions() throws Exception {
+        open(100, 100);
+        port.limitListener("PLAINTEXT", 1, Integer.MAX_VALUE);
+        client().call(HEARTBEAT, 3, HeartbeatResponse.class);
+        nobodyIsServed();
+    }
+
+    @Test
+    void anOverrideOfZeroBlocksAnAddress() throws Exception {
+        open(100, 100);
+        port.limitAddresses(Map.of(InetAddress.ofLiteral("127.0.0.1"), 0));
+        nobodyIsServed();
+        port.limitAddresses(Map.of());
+        isServed(client(), client());
     }
 
     @Test
     void noNumberOfSilentOrBusyClientsTakesTheirPlaces() throws Exception {
-        open(0, 0);
+        open(0, 10_000);
         KafkaClient broker = client();
         KafkaClient administrator = client();
         isServed(broker, administrator);
@@ -156,7 +189,7 @@ final class FullPortTest {
 
     @Test
     void whoeverDoesNotShowWhoItIsIsClosed() throws Exception {
-        open(0, 0);
+        open(0, 100);
         KafkaClient silent = client();
         KafkaClient polite = client();
         polite.call(HELLO, 3, ApiVersionsResponse.class);
@@ -183,9 +216,9 @@ final class FullPortTest {
         port.limitAddresses(Map.of(InetAddress.ofLiteral("127.0.0.1"), 2));
         client().call(HEARTBEAT, 3, HeartbeatResponse.class);
         client().call(HEARTBEAT, 3, HeartbeatResponse.class);
-        onlyBrokersAndAdministratorsAreServed();
+        nobodyIsServed();
         port.limitAddresses(Map.of(InetAddress.ofLiteral("127.0.0.2"), 100));
-        onlyBrokersAndAdministratorsAreServed();
+        nobodyIsServed();
     }
 
     @Test

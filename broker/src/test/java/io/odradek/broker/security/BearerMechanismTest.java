@@ -98,6 +98,7 @@ final class BearerMechanismTest {
                 .subject("anna")
                 .issuer("issuer")
                 .audience("odradek")
+                .issueTime(Date.from(NOW.minusSeconds(60)))
                 .expirationTime(IN_AN_HOUR);
     }
 
@@ -164,7 +165,7 @@ final class BearerMechanismTest {
         flaw = refusal(signed(claims().expirationTime(null).build(), KNOWN));
         assertTrue(flaw.contains("exp"), flaw);
         flaw = refusal(signed(claims().subject(" ").build(), KNOWN));
-        assertEquals("its token does not say by sub who it is", flaw);
+        assertEquals("its token cannot be accepted: its sub claim names no user", flaw);
         var stolen = new ECKey.Builder(NEXT).keyID(KNOWN.getKeyID()).build();
         flaw = refusal(signed(claims().build(), stolen));
         assertTrue(flaw.contains("Invalid signature"), flaw);

@@ -19,7 +19,8 @@ final class JaasLineTest {
             })
     void isReadAsPeopleWriteIt(String text) {
         assertEquals(
-                new JaasLine("PlainLoginModule", Map.of("username", "anna", "password", "a;b")), JaasLine.parse(text));
+                Map.of("username", "anna", "password", "a;b"),
+                JaasLine.parse(text).options());
     }
 
     @Test

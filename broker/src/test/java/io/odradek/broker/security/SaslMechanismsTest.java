@@ -107,7 +107,7 @@ final class SaslMechanismsTest {
         SaslLogin login = new ScramLogin(hash, ANNA, PASSWORD, new SplittableRandom(2));
         for (int i = 0; i < 2; i++) {
             Conversation server = scram(hash).begin();
-            SaslLogin.Conversation client = login.begin();
+            SaslLogin.Conversation client = login.begin("localhost");
             ByteString proof =
                     client.next(challenge(server.next(client.first()))).orElseThrow();
             ByteString last =
@@ -138,9 +138,10 @@ final class SaslMechanismsTest {
     }
 
     @Test
-    void plainComparesPasswords() {
+    void plainComparesPasswords() throws Exception {
         SaslMechanism plain = new PlainMechanism(Map.of("anna", PASSWORD));
-        Turn right = plain.begin().next(new PlainLogin("anna", PASSWORD).begin().first());
+        Turn right = plain.begin()
+                .next(new PlainLogin("anna", PASSWORD).begin("localhost").first());
         assertEquals("anna", assertInstanceOf(Turn.Accepted.class, right).user());
         for (String wrong :
                 List.of("\0anna\0guess", "\0otto\0" + PASSWORD, "otto\0anna\0" + PASSWORD, "anna", "", "\0\0")) {

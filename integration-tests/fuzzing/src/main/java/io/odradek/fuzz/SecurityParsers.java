@@ -133,7 +133,8 @@ final class SecurityParsers {
         if (text.matches("(?s).*i=\\d{3,}.*")) {
             return; // So many iterations are allowed, and take their time.
         }
-        SaslLogin.Conversation client = new ScramLogin(HASH, "anna", "secret", new SplittableRandom(1)).begin();
+        SaslLogin.Conversation client =
+                new ScramLogin(HASH, "anna", "secret", new SplittableRandom(1)).begin("localhost");
         String first = client.first().toStringUtf8();
         String nonce = first.substring(first.indexOf(",r=") + 1);
         var _ = client.next(ByteString.copyFromUtf8(nonce + text));

@@ -7,11 +7,11 @@ import static io.odradek.controller.image.config.ConfigKey.ofLong;
 import static io.odradek.controller.image.config.ConfigKey.ofString;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Whose tokens are accepted where clients authenticate by OAUTHBEARER, each also as {@code listener.name.NAME.KEY}. */
 public final class BearerKeys {
-    private static final String HANDLER =
-            "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler";
+    private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
 
     private BearerKeys() {}
 
@@ -42,51 +42,59 @@ public final class BearerKeys {
     public static final ConfigKey<Boolean> ANY_AUDIENCE = ofBoolean(
             "sasl.oauthbearer.allow.unverified.audience",
             false,
-            "Whether tokens count that were made for others. Whoever a client shows its token to could use it here.");
+            "Lets a node start without an expected audience, and then accept tokens issued for other services. An expected audience is always checked.");
     public static final ConfigKey<String> ISSUER = ofString(
                     "sasl.oauthbearer.expected.issuer", "", "What a token's iss must be.")
             .vital();
     public static final ConfigKey<Boolean> ANY_ISSUER = ofBoolean(
             "sasl.oauthbearer.allow.unverified.issuer",
             false,
-            "Whether tokens count whatever their iss says, as long as a known key signed them.");
+            "Lets a node start without an expected issuer. An expected issuer is always checked.");
     public static final ConfigKey<String> USER_CLAIM = ofString(
                     "sasl.oauthbearer.sub.claim.name", "sub", "Where a token names its user.")
             .vital();
     public static final ConfigKey<Integer> SKEW_SECONDS = ofInt(
-            "sasl.oauthbearer.clock.skew.seconds", 30, 0, "How long a token counts after its end, for clocks differ.");
-    public static final ConfigKey<String> CALLBACK_HANDLER = key(
-            "sasl.server.callback.handler.class",
-            ConfigType.STRING,
-            "",
-            new ValueRule<>(HANDLER + ", or nothing", BearerKeys::handler, text -> text),
-            "No class is loaded. Apache Kafka's own for OAUTHBEARER may stand here: what it does is built in.");
+                    "sasl.oauthbearer.clock.skew.seconds",
+                    30,
+                    0,
+                    "How long a token counts after its end, for clocks differ.")
+            .vital();
+    public static final ConfigKey<String> SCOPE_CLAIM = ofString(
+                    "sasl.oauthbearer.scope.claim.name",
+                    "scope",
+                    "The claim with a token's scope, which is validated and passed to a principal builder.")
+            .vital();
+    public static final ConfigKey<String> VALIDATOR = LoginKeys.builtInClass(
+            "sasl.oauthbearer.jwt.validator.class",
+            OAUTH + "DefaultJwtValidator",
+            OAUTH + "DefaultJwtValidator",
+            OAUTH + "BrokerJwtValidator");
+    public static final ConfigKey<String> CALLBACK_HANDLER = PluginKeys.ofClass(
+            PluginKeys.CALLBACK_HANDLER,
+            ConfigType.CLASS,
+            null,
+            "An AuthenticateCallbackHandler that checks credentials. It needs the prefix listener.name.NAME.MECHANISM.");
 
-    static final List<ConfigKey<?>> ALL = List.of(
-            JWKS_URL,
-            REFRESH_MS,
-            BACKOFF_MS,
-            BACKOFF_MAX_MS,
-            AUDIENCE,
-            ANY_AUDIENCE,
-            ISSUER,
-            ANY_ISSUER,
-            USER_CLAIM,
-            SKEW_SECONDS,
-            CALLBACK_HANDLER);
+    static final List<ConfigKey<?>> ALL = Stream.concat(
+                    Stream.<ConfigKey<?>>of(
+                            JWKS_URL,
+                            REFRESH_MS,
+                            BACKOFF_MS,
+                            BACKOFF_MAX_MS,
+                            AUDIENCE,
+                            ANY_AUDIENCE,
+                            ISSUER,
+                            ANY_ISSUER,
+                            USER_CLAIM,
+                            SKEW_SECONDS,
+                            SCOPE_CLAIM,
+                            VALIDATOR,
+                            CALLBACK_HANDLER),
+                    LoginKeys.ALL.stream())
+            .toList();
 
     /** Their names. */
     public static List<String> names() {
         return ALL.stream().map(ConfigKey::name).toList();
-    }
-
-    private static String handler(String text) {
-        // Until Apache Kafka 4.0 it was in a package called secured.
-        if (text.isEmpty() || text.replace(".secured.", ".").equals(HANDLER)) {
-            return text;
-        }
-        throw new IllegalArgumentException(
-                "no classes are loaded into the broker; write %s, whose work is built in, or nothing"
-                        .formatted(HANDLER));
     }
 }

@@ -89,21 +89,23 @@ public final class NetKeys {
                     "max.connections",
                     Integer.MAX_VALUE,
                     0,
-                    "Clients' connections at the same time; brokers and administrators are let in above it. With the prefix listener.name.NAME. it limits one listener.")
+                    "Clients' connections at the same time; brokers and administrators are let in above it. With the prefix listener.name.NAME. it limits one listener, without exceptions.")
+            .vital()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP = ofInt(
                     "max.connections.per.ip",
                     Integer.MAX_VALUE,
                     0,
-                    "Clients' connections at the same time from one address; brokers and"
-                            + " administrators are let in above it.")
+                    "Connections at the same time from one address, including those of brokers and administrators.")
+            .vital()
             .dynamic();
     public static final ConfigKey<List<AddressLimit>> CONNECTIONS_OF_ADDRESSES = key(
                     "max.connections.per.ip.overrides",
                     ConfigType.STRING,
                     "",
                     ValueRule.list("a list of host:number", AddressLimit::parse),
-                    "Addresses or host names with another limit than max.connections.per.ip," + " as host:number.")
+                    "Addresses or host names with another limit than max.connections.per.ip, as host:number.")
+            .vital()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTION_RATE = ofInt(
                     "max.connection.creation.rate",
@@ -111,6 +113,7 @@ public final class NetKeys {
                     1,
                     "New connections per second; others wait to be accepted. The inter-broker listener is exempt unless it is the only one. With the prefix listener.name.NAME. it limits one listener.")
             .roundedUp(0, 1)
+            .vital()
             .dynamic();
     public static final ConfigKey<Long> IDLE_MS = ofLong(
                     "connections.max.idle.ms",

@@ -2,50 +2,61 @@ package io.odradek.controller.image.config;
 
 import static io.odradek.controller.image.config.ConfigKey.key;
 import static io.odradek.controller.image.config.ConfigKey.ofBoolean;
+import static io.odradek.controller.image.config.ConfigKey.ofInt;
 import static io.odradek.controller.image.config.ConfigKey.ofLong;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Who speaks, and who may do what. */
 public final class SecurityKeys {
-    private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
-
     private static final String USERS = "users such as User:admin;User:broker";
 
     private SecurityKeys() {}
 
-    private static final String[] MECHANISMS = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"};
+    private static final String[] MECHANISMS = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "GSSAPI"};
 
     public static final ConfigKey<List<String>> MECHANISMS_ENABLED = key(
                     "sasl.enabled.mechanisms",
                     ConfigType.LIST,
                     "SCRAM-SHA-256,SCRAM-SHA-512",
                     ValueRule.someOf(MECHANISMS),
-                    "How clients authenticate at listeners that speak SASL_SSL or SASL_PLAINTEXT; for one of them, listener.name.NAME.sasl.enabled.mechanisms.")
+                    "How clients authenticate at listeners that speak SASL_SSL or SASL_PLAINTEXT; for one of them, listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos login module offers GSSAPI only.")
             .vital();
     public static final ConfigKey<String> MECHANISM_BETWEEN_BROKERS = key(
                     "sasl.mechanism.inter.broker.protocol",
                     ConfigType.STRING,
                     "PLAIN",
-                    ValueRule.oneOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"),
-                    "How brokers authenticate to each other, where their listener speaks SASL_SSL or SASL_PLAINTEXT.")
+                    ValueRule.oneOf(MECHANISMS),
+                    "How brokers authenticate to each other, where their listener speaks SASL_SSL or SASL_PLAINTEXT. If unset, GSSAPI where that listener offers it.")
+            .vital();
+    public static final ConfigKey<String> MECHANISM_TO_CONTROLLERS = key(
+                    "sasl.mechanism.controller.protocol",
+                    ConfigType.STRING,
+                    "GSSAPI",
+                    ValueRule.oneOf(MECHANISMS),
+                    "How nodes authenticate to controllers whose listener uses SASL_SSL or SASL_PLAINTEXT.")
             .vital();
     public static final ConfigKey<Long> REAUTHENTICATION_MS = ofLong(
                     "connections.max.reauth.ms",
                     0,
                     0,
-                    "After so long a client authenticates again, as clients do by themselves since Kafka 2.2, or is closed; 0: once is enough. For one listener and mechanism, listener.name.NAME.MECHANISM.connections.max.reauth.ms.")
-            .roundedUpTo(0);
-    public static final ConfigKey<String> AUTHORIZER = key(
-                    "authorizer.class.name",
-                    ConfigType.STRING,
-                    "",
-                    new ValueRule<>(STANDARD + ", or nothing", SecurityKeys::authorizer, text -> text),
-                    "Empty: ACLs are refused. " + STANDARD
-                            + ": they are kept, and enforced as soon as super.users is set, or allow.everyone.if.no.acl.found is true.")
+                    "After so long a client authenticates again, as clients do by themselves since Kafka 2.2, or is closed; 0: once is enough. Also with the prefix listener.name.NAME. or listener.name.NAME.MECHANISM.")
+            .roundedUpTo(0)
             .vital();
+    public static final ConfigKey<Integer> FAILURE_DELAY_MS = ofInt(
+                    "connection.failed.authentication.delay.ms",
+                    100,
+                    0,
+                    "How long a client whose SASL authentication failed waits for the error and the close.")
+            .vital();
+    public static final ConfigKey<Integer> RECEIVE_BYTES = ofInt(
+                    "sasl.server.max.receive.size", 64 << 10, 0, "The largest request before SASL authentication.")
+            .roundedUpTo(0)
+            .vital();
+    public static final ConfigKey<String> AUTHORIZER = AuthorizerKeys.CLASS_NAME;
     public static final ConfigKey<List<String>> SUPER_USERS = key(
                     "super.users",
                     ConfigType.STRING,
@@ -87,18 +98,25 @@ public final class SecurityKeys {
             1,
             "How often expired delegation tokens are removed. They are refused before that, too.");
 
-    static final List<ConfigKey<?>> ALL = List.of(
-            MECHANISMS_ENABLED,
-            MECHANISM_BETWEEN_BROKERS,
-            REAUTHENTICATION_MS,
-            AUTHORIZER,
-            SUPER_USERS,
-            ALLOW_EVERYONE,
-            NODE_PRINCIPAL,
-            TOKEN_SECRET,
-            TOKEN_LIFETIME_MS,
-            TOKEN_EXPIRY_MS,
-            TOKEN_CHECK_MS);
+    static final List<ConfigKey<?>> ALL = Stream.concat(
+                    Stream.<ConfigKey<?>>of(
+                            MECHANISMS_ENABLED,
+                            MECHANISM_BETWEEN_BROKERS,
+                            MECHANISM_TO_CONTROLLERS,
+                            REAUTHENTICATION_MS,
+                            FAILURE_DELAY_MS,
+                            RECEIVE_BYTES,
+                            AUTHORIZER,
+                            AuthorizerKeys.AUDIT_ONLY,
+                            SUPER_USERS,
+                            ALLOW_EVERYONE,
+                            NODE_PRINCIPAL,
+                            TOKEN_SECRET,
+                            TOKEN_LIFETIME_MS,
+                            TOKEN_EXPIRY_MS,
+                            TOKEN_CHECK_MS),
+                    KerberosKeys.ALL.stream())
+            .toList();
 
     /** What an operator must hear who believes that ACLs protect this broker. */
     public static final String NOT_ENFORCED = AUTHORIZER.name()
@@ -119,13 +137,5 @@ public final class SecurityKeys {
 
     private static String user(String text) {
         return text.isEmpty() || text.contains(":") ? text : "User:" + text;
-    }
-
-    private static String authorizer(String text) {
-        if (text.isEmpty() || text.equals(STANDARD)) {
-            return text;
-        }
-        throw new IllegalArgumentException(
-                "no classes are loaded into the broker; write " + STANDARD + ", which is built in, or nothing");
     }
 }

@@ -1,0 +1,102 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.SaslPlan;
+import io.odradek.broker.config.SaslRuntime;
+import io.odradek.broker.security.BlockingSteps;
+import io.odradek.broker.security.LoginSettings;
+import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.security.SaslMechanism;
+import io.odradek.broker.security.TokenLogins;
+import io.odradek.controller.image.AccessImage.ScramCredential;
+import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.log.io.Disk;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the server mechanisms and client logins of any listener, and owns their threads, which start on first use. The methods
+ * are those of {@link SaslPlan}: they may block, so they are for the node's start.
+ */
+final class SaslFactory implements AutoCloseable {
+    private static final int THREADS = 4;
+    private static final int QUEUED_MAX = 1024;
+    private static final long STEP_TIMEOUT_MS = 10_000;
+
+    private final ThreadPoolExecutor accepting = pool("odradek-sasl-server-");
+    private final ThreadPoolExecutor connecting = pool("odradek-sasl-client-");
+    private final List<Thread> refreshers = new CopyOnWriteArrayList<>();
+    private final SaslPlan sasl;
+
+    /** @param random thread-safe */
+    SaslFactory(BrokerConfig config, NodePlan plan, RandomGenerator random, Disk disk) {
+        sasl = new SaslPlan(
+                config,
+                plan,
+                new SaslRuntime(
+                        random,
+                        disk,
+                        new BlockingSteps(accepting, STEP_TIMEOUT_MS),
+                        new BlockingSteps(connecting, STEP_TIMEOUT_MS),
+                        (name, loop) ->
+                                refreshers.add(Thread.ofVirtual().name(name).start(loop))));
+    }
+
+    private static ThreadPoolExecutor pool(String name) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                THREADS,
+                THREADS,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(QUEUED_MAX),
+                Thread.ofPlatform().name(name, 0).daemon(true).factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    LoginSettings settings(String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, TokenLogins tokens) {
+        return sasl.settings(listener, credentials, tokens);
+    }
+
+    List<SaslMechanism> mechanisms(
+            String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, TokenLogins tokens) {
+        return sasl.mechanisms(listener, credentials, tokens);
+    }
+
+    int failureDelayMs(String listener) {
+        return sasl.failureDelayMs(listener);
+    }
+
+    int receiveBytesMax(String listener) {
+        return sasl.receiveBytesMax(listener);
+    }
+
+    @Nullable
+    SaslLogin interBrokerLogin() {
+        return sasl.login();
+    }
+
+    @Nullable
+    SaslLogin controllerLogin() {
+        return sasl.controllerLogin();
+    }
+
+    SaslLogin login(String listener, String mechanism) {
+        return sasl.login(listener, mechanism);
+    }
+
+    @Override
+    public void close() {
+        refreshers.forEach(Thread::interrupt);
+        accepting.shutdownNow();
+        connecting.shutdownNow();
+    }
+}

@@ -1,0 +1,121 @@
+package io.odradek.broker.security;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The tokens of a {@code sasl.jaas.config}. It reads what {@link java.io.StreamTokenizer} reads for Apache Kafka, and also
+ * unquoted numbers and paths, which earlier releases accepted. Errors are {@link IllegalArgumentException}s without secrets.
+ */
+final class JaasScanner {
+    private static final Pattern NAME = Pattern.compile("[^\\s\"';=/]++");
+    private static final Pattern VALUE = Pattern.compile("[^\\s\"';]++");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\d_$.-]++");
+    private static final Pattern OCTAL = Pattern.compile("[0-3][0-7]{0,2}|[4-7][0-7]?");
+    private static final Pattern LINE_END = Pattern.compile("[\r\n]");
+
+    private final String text;
+    private int at;
+
+    JaasScanner(String text) {
+        this.text = text;
+    }
+
+    boolean atEnd() {
+        skipBlanks("/");
+        return at == text.length();
+    }
+
+    /** Consumes {@code symbol} if it comes next. */
+    boolean accept(char symbol) {
+        boolean found = !atEnd() && text.charAt(at) == symbol;
+        at += found ? 1 : 0;
+        return found;
+    }
+
+    /** A word or a quoted string; empty if neither comes next. */
+    String name() {
+        skipBlanks("/");
+        return atQuote() ? quoted() : take(NAME);
+    }
+
+    String value() {
+        skipBlanks("//");
+        if (atQuote()) {
+            return quoted();
+        }
+        int start = at;
+        String word = take(WORD);
+        if (!word.isEmpty() && atClosedComment()) {
+            return word;
+        }
+        at = start;
+        String value = take(VALUE);
+        if (value.isEmpty()) {
+            throw new IllegalArgumentException("an option has no value");
+        }
+        return value;
+    }
+
+    private boolean atClosedComment() {
+        return (text.startsWith("/*", at) && text.indexOf("*/", at + 2) >= 0)
+                || (text.startsWith("//", at) && lineEnd() < text.length());
+    }
+
+    private void skipBlanks(String lineComment) {
+        while (at < text.length()) {
+            char c = text.charAt(at);
+            if (c <= ' ' || c == '\uFEFF') {
+                at++;
+            } else if (text.startsWith("/*", at)) {
+                int end = text.indexOf("*/", at + 2);
+                at = end < 0 ? text.length() : end + 2;
+            } else if (text.startsWith(lineComment, at)) {
+                at = lineEnd();
+            } else {
+                return;
+            }
+        }
+    }
+
+    private int lineEnd() {
+        Matcher end = LINE_END.matcher(text);
+        return end.find(at) ? end.start() : text.length();
+    }
+
+    private String take(Pattern token) {
+        Matcher match = token.matcher(text).region(at, text.length());
+        if (!match.lookingAt()) {
+            return "";
+        }
+        at = match.end();
+        return match.group();
+    }
+
+    private boolean atQuote() {
+        return text.startsWith("\"", at) || text.startsWith("'", at);
+    }
+
+    private String quoted() {
+        char quote = text.charAt(at++);
+        StringBuilder value = new StringBuilder();
+        while (at < text.length()) {
+            char c = text.charAt(at++);
+            if (c == quote) {
+                return value.toString();
+            }
+            value.append(c == '\\' && at < text.length() ? escaped() : c);
+        }
+        throw new IllegalArgumentException("a closing quote is missing");
+    }
+
+    private char escaped() {
+        String octal = take(OCTAL);
+        if (!octal.isEmpty()) {
+            return (char) Integer.parseInt(octal, 8);
+        }
+        char c = text.charAt(at++);
+        int known = "abfnrtv".indexOf(c);
+        return known < 0 ? c : "\007\b\f\n\r\t\013".charAt(known);
+    }
+}

@@ -1,0 +1,31 @@
+package io.odradek.broker.security;
+
+import io.odradek.controller.image.config.SecurityKeys;
+import io.odradek.wire.plugin.PrincipalBuilderPlugin;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How one listener authenticates its clients.
+ *
+ * @param mechanisms empty on a listener without SASL
+ * @param principalBuilder null: the principal is the SASL user, or the certificate's
+ * @param failureDelayMs how long a refused client waits for the error
+ * @param receiveBytesMax the largest request before SASL authentication
+ */
+public record LoginSettings(
+        List<SaslMechanism> mechanisms,
+        @Nullable PrincipalBuilderPlugin principalBuilder,
+        int failureDelayMs,
+        int receiveBytesMax) {
+
+    public LoginSettings {
+        mechanisms = List.copyOf(mechanisms);
+    }
+
+    /** The defaults, with these mechanisms. */
+    public static LoginSettings of(List<SaslMechanism> mechanisms) {
+        return new LoginSettings(
+                mechanisms, null, SecurityKeys.FAILURE_DELAY_MS.byDefault(), SecurityKeys.RECEIVE_BYTES.byDefault());
+    }
+}

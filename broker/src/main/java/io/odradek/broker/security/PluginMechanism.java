@@ -1,0 +1,67 @@
+package io.odradek.broker.security;
+
+import com.google.protobuf.ByteString;
+import io.odradek.wire.plugin.SaslIdentity;
+import io.odradek.wire.plugin.SaslServerPlugin;
+import io.odradek.wire.plugin.SaslServerPlugin.Step;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A mechanism whose credentials a callback handler plug-in checks. A plug-in that fails or times out refuses the client. */
+public record PluginMechanism(String name, SaslServerPlugin plugin) implements SaslMechanism {
+    @Override
+    public Conversation begin() {
+        return new Exchange(plugin.begin());
+    }
+
+    private static final class Exchange implements Conversation {
+        private final SaslServerPlugin.Exchange exchange;
+        private volatile @Nullable Step last;
+
+        Exchange(SaslServerPlugin.Exchange exchange) {
+            this.exchange = exchange;
+        }
+
+        @Override
+        public Turn next(ByteString message) {
+            return nextAsync(message).join();
+        }
+
+        @Override
+        public CompletableFuture<Turn> nextAsync(ByteString message) {
+            return CompletableFuture.completedFuture(message.toByteArray())
+                    .thenCompose(exchange::evaluate)
+                    .thenApply(this::turn)
+                    .exceptionally(e -> new Turn.Refused("the callback handler failed: " + Failures.describe(e)));
+        }
+
+        private Turn turn(Step step) {
+            last = step;
+            return switch (step) {
+                case Step.Challenge challenge -> new Turn.Challenge(ByteString.copyFrom(challenge.message()));
+                case Step.Accepted accepted ->
+                    new Turn.Accepted(
+                            ByteString.copyFrom(accepted.message()),
+                            accepted.identity().authorizationId(),
+                            accepted.expiresAtMs());
+                case Step.Refused refused -> new Turn.Refused(Failures.oneLine(refused.reason()));
+            };
+        }
+
+        @Override
+        public boolean isByToken() {
+            return last instanceof Step.Accepted accepted && accepted.byDelegationToken();
+        }
+
+        @Override
+        public SaslIdentity identity(String mechanism, String user) {
+            return last instanceof Step.Accepted accepted ? accepted.identity() : new SaslIdentity(mechanism, user);
+        }
+
+        @Override
+        public Optional<String> errorMessage() {
+            return last instanceof Step.Refused refused ? Optional.of(refused.clientMessage()) : Optional.empty();
+        }
+    }
+}
