@@ -64,7 +64,7 @@ server_class_path() {
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
       kafka-clients-*|picocli-*|slf4j-simple-*|odradek-tools-*|connect-file-*) ;;
-      *) if [[ -z $shipped || $shipped == *:"${jar##*/}":* ]]; then path=$path:$jar; else added=$added:$jar; fi ;;
+      *) if [[ -z $shipped || $shipped == */"${jar##*/}":* ]]; then path=$path:$jar; else added=$added:$jar; fi ;;
     esac
   done
   path=$path$added
