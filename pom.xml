@@ -32,6 +32,7 @@
     <module>integration-tests/fuzzing</module>
     <module>integration-tests/kafka-tools</module>
     <module>integration-tests/kafka-streams</module>
+    <module>integration-tests/strimzi-oauth</module>
     <module>integration-tests/old-clients</module>
     <module>integration-tests</module>
   </modules>

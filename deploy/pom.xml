@@ -61,6 +61,23 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- libs/distribution.jars: tells the distribution's jars from those of plug-ins that an operator adds to libs/. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>list-jars</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/distribution.jars</outputFile>
+              <!-- As ./NAME.jar: the goal cannot write bare names. -->
+              <prefix>.</prefix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- target/odradek (unpacked) and target/odradek-VERSION.tar.gz -->
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>

@@ -53,6 +53,10 @@
       <groupId>io.odradek.thirdparty</groupId><artifactId>odradek-kafka-streams</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.odradek.thirdparty</groupId><artifactId>odradek-strimzi-oauth</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- Reads the compiled modules and checks their arrows: saves us a bytecode reader. -->
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
     <!-- Starts and breaks containers from a test: saves us a Docker client. -->

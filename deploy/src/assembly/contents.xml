@@ -21,6 +21,12 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
+      <directory>target</directory>
+      <outputDirectory>libs</outputDirectory>
+      <includes><include>distribution.jars</include></includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>connect/target</directory>
       <outputDirectory>libs/connect</outputDirectory>
       <includes><include>sbom.json</include></includes>

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Where plug-in classes are looked for. */
 final class PluginClassPath {
-    /** Written by the build: the names of the distribution's own jars in {@code libs/}, joined by colons. */
+    /** Written by the build: the distribution's own jars in {@code libs/}, as {@code ./a.jar:./b.jar}. */
     private static final String OWN_JARS = "distribution.jars";
 
     private static final int OWN_JARS_BYTES_MAX = 1 << 20;
@@ -49,7 +49,7 @@ final class PluginClassPath {
     private static Set<String> ownJars(Disk disk, Path libs) throws IOException {
         return WholeFile.read(disk, libs.resolve(OWN_JARS), OWN_JARS_BYTES_MAX)
                 .map(bytes -> StandardCharsets.UTF_8.decode(bytes).toString().strip())
-                .map(names -> Set.copyOf(List.of(names.split(":", -1))))
+                .map(names -> Set.copyOf(List.of(names.replace("./", "").split(":", -1))))
                 .orElse(Set.of());
     }
 
