@@ -7,6 +7,7 @@ import io.odradek.controller.image.config.ConfigKey.Trait;
 import io.odradek.controller.image.config.ForeignKeys;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.PluginKeys;
+import io.odradek.controller.image.config.SecurityKeyRules;
 import io.odradek.wire.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +54,7 @@ public final class BrokerConfig {
     /**
      * Parses every key that is given. What cannot be used has its default, and a warning.
      *
-     * @throws ConfigException for a value that no default can stand for
+     * @throws ConfigException for a value that no default can stand for, and for a security key that cannot be enforced
      */
     public static BrokerConfig of(Map<String, String> properties) {
         Map<String, Object> values = new HashMap<>();
@@ -64,9 +65,18 @@ public final class BrokerConfig {
         for (Map.Entry<String, String> entry : new TreeMap<>(properties).entrySet()) {
             String name = entry.getKey();
             @Nullable ConfigKey<?> key = BrokerKeys.find(name);
+            boolean implemented = key != null || ListenerKeys.isOne(name) || PluginKeys.isOfListener(name);
+            Optional<String> securityKey = SecurityKeyRules.baseOf(name);
+            if (securityKey.isPresent()) {
+                SecurityKeyRules.check(name, securityKey.get(), implemented, properties);
+            } else if (!implemented) {
+                foreign.add(name);
+            }
             if (key == null) {
-                if (!ListenerKeys.isOne(name) && !PluginKeys.isOfListener(name)) {
-                    foreign.add(name);
+                if (SecurityKeyRules.isUnreadJaas(name)) {
+                    warnings.add(
+                            "%s has no mechanism prefix. As in Apache Kafka, a node reads only listener.name.LISTENER.MECHANISM.sasl.jaas.config and the JAAS file."
+                                    .formatted(ConfigKey.shown(name)));
                 }
                 continue;
             }
@@ -84,11 +94,13 @@ public final class BrokerConfig {
                 idle.add(name);
             }
         }
+        boolean hasPlugins = !PluginKeys.named(properties).isEmpty();
         idle.addAll(foreign);
         if (!idle.isEmpty()) {
-            warnings.add(ForeignKeys.warning(idle));
+            warnings.add(ForeignKeys.warning(idle)
+                    + (hasPlugins ? " They are passed to the plug-ins, which may use them." : ""));
         }
-        @Nullable Plugins plugins = PluginKeys.named(properties).isEmpty() ? Plugins.NONE : null;
+        @Nullable Plugins plugins = hasPlugins ? null : Plugins.NONE;
         return new BrokerConfig(properties, given, values, new ListenerKeys(properties), foreign, warnings, plugins);
     }
 

@@ -5,9 +5,12 @@ import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ForeignKeys;
 import io.odradek.controller.image.config.GroupOwnKeys;
 import io.odradek.controller.image.config.IgnoredKeys;
+import io.odradek.controller.image.config.RefusedKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.ResourceKey;
+import io.odradek.controller.image.config.SecurityKeyRules;
 import io.odradek.controller.image.config.StreamsKeys;
+import io.odradek.controller.image.config.TlsKeys;
 import io.odradek.controller.image.config.TopicKeys;
 import io.odradek.wire.api.ErrorCode;
 import java.util.Map;
@@ -41,6 +44,18 @@ final class ConfigRules {
     /** The config {@code name} of a broker or of all; refuses what a running one cannot follow. */
     static ConfigKey<?> brokerKey(String name) throws Refusal {
         @Nullable ConfigKey<?> key = BrokerKeys.find(name);
+        if (key == null && SecurityKeyRules.baseOf(name).isPresent()) {
+            RefusedKeys.@Nullable Refused refused =
+                    RefusedKeys.all().get(SecurityKeyRules.baseOf(name).get());
+            throw new Refusal(
+                    ErrorCode.INVALID_REQUEST,
+                    "Cannot update these configs dynamically: [%s]; %s."
+                            .formatted(
+                                    name,
+                                    refused == null
+                                            ? "set it in server.properties and restart the broker"
+                                            : refused.reason()));
+        }
         if (key == null && IgnoredKeys.reasons().containsKey(name)) {
             throw new Refusal(
                     ErrorCode.INVALID_REQUEST,
@@ -149,6 +164,12 @@ final class ConfigRules {
      * @param value null when it is to be removed
      */
     static void validateBroker(String broker, String key, @Nullable String value) throws Refusal {
+        if (broker.isEmpty() && value != null && TlsKeys.ofListener(key) != null) {
+            throw new Refusal(
+                    ErrorCode.INVALID_REQUEST,
+                    "Cannot update these configs at default cluster level, broker id must be specified: [" + key
+                            + "].");
+        }
         if (!key.equals(ReplicationKeys.MIN_INSYNC.name())) {
             return;
         }

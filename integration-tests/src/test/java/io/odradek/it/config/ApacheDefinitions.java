@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 
 /** Apache Kafka's key definitions, read from its server jars. {@link ConfigDef} comes from the test's own client library. */
 @SuppressWarnings("unchecked") // Reflection returns raw types.
@@ -36,6 +38,13 @@ final class ApacheDefinitions implements AutoCloseable {
     Map<String, ConfigDef.ConfigKey> node() throws ReflectiveOperationException {
         var keys = new TreeMap<>((Map<String, ConfigDef.ConfigKey>) call(DYNAMIC, "configKeys"));
         keys.putAll(((ConfigDef) field("server.config.AbstractKafkaConfig", "CONFIG_DEF")).configKeys());
+        return keys;
+    }
+
+    /** The keys that Apache Kafka itself files under security. */
+    Set<String> security() throws ReflectiveOperationException {
+        var keys = new TreeSet<>(BrokerSecurityConfigs.CONFIG_DEF.names());
+        keys.addAll(((ConfigDef) field("server.config.DelegationTokenManagerConfigs", "CONFIG_DEF")).names());
         return keys;
     }
 

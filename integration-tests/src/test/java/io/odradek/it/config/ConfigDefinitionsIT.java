@@ -8,7 +8,9 @@ import io.odradek.controller.image.config.ClientMetricsKeys;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.GroupOwnKeys;
 import io.odradek.controller.image.config.IgnoredKeys;
+import io.odradek.controller.image.config.RefusedKeys;
 import io.odradek.controller.image.config.ResourceKey;
+import io.odradek.controller.image.config.SaslKeys;
 import io.odradek.controller.image.config.TopicKeys;
 import io.odradek.wire.offline.OfflineController;
 import java.io.IOException;
@@ -55,9 +57,12 @@ final class ConfigDefinitionsIT {
     }
 
     @Test
-    void everyNodeKeyIsEitherDeclaredOrIgnoredWithAReason() throws Exception {
+    void everyNodeKeyIsDeclaredRefusedOrIgnoredWithAReason() throws Exception {
         Set<String> undeclared = new TreeSet<>(apache.node().keySet());
         undeclared.removeAll(BrokerKeys.all().keySet());
+        assertEquals(Set.of(), without(RefusedKeys.all().keySet(), undeclared), "remove these from RefusedKeys");
+        undeclared.removeAll(RefusedKeys.all().keySet());
+        undeclared.remove(SaslKeys.JAAS); // It is read only with a listener and a mechanism prefix.
         Set<String> ignored = IgnoredKeys.reasons().keySet();
         assertEquals(Set.of(), without(undeclared, ignored), "declare these, or add them to ignored-keys.txt");
         assertEquals(Set.of(), without(ignored, undeclared), "remove these from ignored-keys.txt");

@@ -24,12 +24,15 @@ public final class BrokerKeys {
         return BY_NAME;
     }
 
-    /** A declared key, or a connection limit with a listener prefix. */
+    /** A declared key, or a connection limit or TLS key with a listener prefix. */
     public static @Nullable ConfigKey<?> find(String name) {
+        if (!name.startsWith("listener.name.")) {
+            return BY_NAME.get(name);
+        }
         Matcher limit = LISTENER_LIMIT.matcher(name);
         return limit.matches()
                 ? Objects.requireNonNull(BY_NAME.get(limit.group(1))).named(name)
-                : BY_NAME.get(name);
+                : TlsKeys.ofListener(name);
     }
 
     /** {@code key} with the prefix of one listener. */

@@ -101,6 +101,10 @@ public final class PluginKeys {
         return Collections.unmodifiableSortedMap(classes);
     }
 
+    static boolean isBuiltInHandler(String className) {
+        return BUILT_IN_HANDLERS.containsKey(className);
+    }
+
     private static boolean isBuiltIn(String key, String className) {
         if (className.isEmpty()) {
             return true;

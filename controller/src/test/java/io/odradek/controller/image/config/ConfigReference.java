@@ -14,8 +14,8 @@ final class ConfigReference {
             # Configuration
 
             Every key there is: Apache Kafka's names and meanings, and a few of Odradek's own. This page is made of
-            the declarations (`controller/…/image/config`); `ConfigReferenceTest` tells how. The last two sections list the
-            [ignored keys](#ignored-keys-of-apache-kafka) and the [differences from Apache Kafka](#differences-from-apache-kafka).
+            the declarations (`controller/…/image/config`); `ConfigReferenceTest` tells how. The last three sections list the
+            [refused keys](#refused-keys-of-apache-kafka), the [ignored keys](#ignored-keys-of-apache-kafka) and the [differences from Apache Kafka](#differences-from-apache-kafka).
 
             * **Files.** `server.properties` has the keys of a node. Blanks around a value, and letter case where it
               names one of several words, do not matter. A key that means nothing here is named in one warning. A value
@@ -42,7 +42,25 @@ final class ConfigReference {
         page.append(
                 "\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
         page.append(ofResources(ClientMetricsKeys.all().values()));
-        return page.append(ignored()).append('\n').toString();
+        return page.append(refused()).append(ignored()).append('\n').toString();
+    }
+
+    private static String refused() {
+        Map<String, String> keysByReason = new LinkedHashMap<>();
+        RefusedKeys.all()
+                .forEach((key, refused) ->
+                        keysByReason.merge(refused.reason(), "`" + key + "`", (a, b) -> a + ", " + b));
+        StringBuilder table = new StringBuilder("""
+
+                ## Refused keys of Apache Kafka
+
+                A node does not start if one of these security keys has another value than Apache Kafka's default.
+
+                | keys | reason |
+                |---|---|
+                """);
+        keysByReason.forEach((reason, keys) -> table.append("| %s | %s |\n".formatted(keys, reason)));
+        return table.toString();
     }
 
     private static String ignored() {
@@ -83,7 +101,11 @@ final class ConfigReference {
                         .map(key -> "| `%s`%s | %s | %s | %s | %s |\n"
                                 .formatted(
                                         key.name(),
-                                        key.is(Trait.VITAL) ? " !" : "",
+                                        key.is(Trait.VITAL)
+                                                        || SecurityKeyRules.baseOf(key.name())
+                                                                .isPresent()
+                                                ? " !"
+                                                : "",
                                         value(key),
                                         byDefault(key),
                                         when(key),

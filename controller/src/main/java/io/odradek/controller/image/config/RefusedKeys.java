@@ -1,0 +1,43 @@
+package io.odradek.controller.image.config;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Apache Kafka's security keys that Odradek does not implement. A node that has one, with another value than the default, does not start. */
+public final class RefusedKeys {
+    private static final String ASSERTION = "sasl.oauthbearer.assertion.";
+    private static final String NO_ASSERTIONS =
+            "a node cannot log in with a JWT assertion; use the client credentials grant or a token file";
+
+    private static final SortedMap<String, Refused> ALL = byName();
+
+    /**
+     * @param apacheDefault empty where it is null
+     * @param reason a clause with the cause and the fix
+     */
+    public record Refused(String apacheDefault, String reason) {}
+
+    private RefusedKeys() {}
+
+    public static SortedMap<String, Refused> all() {
+        return ALL;
+    }
+
+    private static SortedMap<String, Refused> byName() {
+        SortedMap<String, Refused> keys = new TreeMap<>();
+        keys.put(
+                "client.quota.callback.class",
+                new Refused("", "quota callbacks are not supported; set quotas with kafka-configs.sh"));
+        keys.put(ASSERTION + "algorithm", new Refused("RS256", NO_ASSERTIONS));
+        keys.put(ASSERTION + "claim.exp.seconds", new Refused("300", NO_ASSERTIONS));
+        keys.put(ASSERTION + "claim.jti.include", new Refused("false", NO_ASSERTIONS));
+        keys.put(ASSERTION + "claim.nbf.seconds", new Refused("60", NO_ASSERTIONS));
+        for (String name : new String[] {
+            "claim.aud", "claim.iss", "claim.sub", "file", "private.key.file", "private.key.passphrase", "template.file"
+        }) {
+            keys.put(ASSERTION + name, new Refused("", NO_ASSERTIONS));
+        }
+        return Collections.unmodifiableSortedMap(keys);
+    }
+}
