@@ -1,6 +1,8 @@
 package io.odradek.controller;
 
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.config.AuthorizerKeys;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.runtime.TokenExpiry;
@@ -18,6 +20,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A controller above its seams: consensus, decisions and what brokers ask of it. {@link
@@ -25,6 +29,8 @@ import java.util.random.RandomGenerator;
  * Confined to its shard, but for {@link #open} and {@link #start}.
  */
 public final class ControllerCore {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
+
     private final ControllerLoop loop;
     private final RaftNode raft;
     private final ControlServiceGrpc.AsyncService service;
@@ -83,6 +89,11 @@ public final class ControllerCore {
                 trace);
         loop.attach(raft);
         loop.checkForwardedRequests(config.checks());
+        if (loop.isSecurityLegacy()
+                && AuthorizerKeys.wasNotEnforced(config.staticConfigs())
+                && !AuthorizerKeys.AUDIT_ONLY.in(config.staticConfigs())) {
+            LOG.error("This controller has no super.users, {}", SecurityLevel.ACLS_NOT_ENFORCED);
+        }
         return new ControllerCore(
                 loop,
                 raft,

@@ -107,6 +107,7 @@ final class ToolComparisonIT {
         List<ToolAnswer> ours;
         var spec = ClusterSpec.combined("tool-words", 3)
                 .with("authorizer.class.name", AUTHORIZER)
+                .with("authorizer.audit.only", "true")
                 .with(
                         "listeners",
                         "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},SHY://127.0.0.1:%d{node}"

@@ -66,6 +66,17 @@ public final class AccessApis {
                         ApiKey.DELETE_ACLS, (request, _) -> deleteAcls(request, DISABLED, NO_AUTHORIZER)));
     }
 
+    static List<ForwardedApis.Api<?>> forwarded() {
+        return List.of(
+                ForwardedApis.Api.of(ApiKey.ALTER_CLIENT_QUOTAS, AccessApis::alterQuotas),
+                ForwardedApis.Api.of(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, AccessApis::alterScram),
+                new ForwardedApis.Api<CreateAclsRequest>(
+                        ApiKey.CREATE_ACLS, (_, request, error, message) -> createAcls(request, error.code(), message)),
+                new ForwardedApis.Api<DeleteAclsRequest>(
+                        ApiKey.DELETE_ACLS,
+                        (_, request, error, message) -> deleteAcls(request, error.code(), message)));
+    }
+
     private static Response alterQuotas(
             AlterClientQuotasRequest request, short version, ErrorCode error, String message) {
         return AlterClientQuotasResponse.builder()

@@ -70,6 +70,24 @@ public final class AdminApis {
                 new ForwardHandler<>(ApiKey.UNREGISTER_CONTROLLER, 0, forwarder, AdminApis::unregisterController));
     }
 
+    static List<ForwardedApis.Api<?>> forwarded() {
+        return List.of(
+                ForwardedApis.Api.of(ApiKey.CREATE_TOPICS, AdminApis::createTopics),
+                ForwardedApis.Api.of(ApiKey.DELETE_TOPICS, AdminApis::deleteTopics),
+                ForwardedApis.Api.of(ApiKey.CREATE_PARTITIONS, AdminApis::createPartitions),
+                ForwardedApis.Api.of(ApiKey.ALTER_CONFIGS, AdminApis::alterConfigs),
+                ForwardedApis.Api.of(ApiKey.INCREMENTAL_ALTER_CONFIGS, AdminApis::incrementalAlterConfigs),
+                ForwardedApis.Api.of(ApiKey.ALTER_PARTITION_REASSIGNMENTS, AdminApis::alterPartitionReassignments),
+                ForwardedApis.Api.of(ApiKey.LIST_PARTITION_REASSIGNMENTS, AdminApis::listPartitionReassignments),
+                ForwardedApis.Api.of(ApiKey.ELECT_LEADERS, AdminApis::electLeaders),
+                ForwardedApis.Api.of(ApiKey.UPDATE_FEATURES, AdminApis::updateFeatures),
+                ForwardedApis.Api.of(ApiKey.DESCRIBE_QUORUM, AdminApis::describeQuorum),
+                ForwardedApis.Api.of(ApiKey.ADD_RAFT_VOTER, AdminApis::addRaftVoter),
+                ForwardedApis.Api.of(ApiKey.REMOVE_RAFT_VOTER, AdminApis::removeRaftVoter),
+                ForwardedApis.Api.of(ApiKey.UNREGISTER_BROKER, AdminApis::unregisterBroker),
+                ForwardedApis.Api.of(ApiKey.UNREGISTER_CONTROLLER, AdminApis::unregisterController));
+    }
+
     private static Response createTopics(CreateTopicsRequest request, short version, ErrorCode error, String message) {
         return CreateTopicsResponse.builder()
                 .topics(request.topics().stream()

@@ -63,6 +63,19 @@ public final class TokenApis {
                         ApiKey.DESCRIBE_DELEGATION_TOKEN, (_, _, error) -> notDescribed(error), apis::describe));
     }
 
+    static List<ForwardedApis.Api<?>> forwarded() {
+        return List.of(
+                new ForwardedApis.Api<CreateDelegationTokenRequest>(
+                        ApiKey.CREATE_DELEGATION_TOKEN,
+                        (context, request, error, _) -> notCreated(context, request, error)),
+                new ForwardedApis.Api<>(
+                        ApiKey.RENEW_DELEGATION_TOKEN,
+                        (_, _, error, _) -> new RenewDelegationTokenResponse(error.code(), NO_TIME, 0)),
+                new ForwardedApis.Api<>(
+                        ApiKey.EXPIRE_DELEGATION_TOKEN,
+                        (_, _, error, _) -> new ExpireDelegationTokenResponse(error.code(), NO_TIME, 0)));
+    }
+
     private <Q extends Request> TokenHandler<Q> forwarded(ApiKey key, TokenHandler.Refusal<Q> refusal) {
         return new TokenHandler<>(
                 key, refusal, (context, request, responder) -> forward(context, request, responder, refusal));

@@ -45,6 +45,7 @@ import io.odradek.broker.telemetry.Subscriptions;
 import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.config.AuthorizerKeys;
 import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.OperationKeys;
@@ -191,6 +192,7 @@ public final class BrokerCore {
      */
     public static BrokerCore open(BrokerConfig config, NodePlan plan, Identity identity, Ground ground)
             throws IOException {
+        Authorization.start(config, plan, identity.clusterId());
         return new BrokerCore(config, plan, identity, ground);
     }
 
@@ -310,6 +312,10 @@ public final class BrokerCore {
         opened.reportHealth(health);
         var _ = opened.registered().thenRun(health::start);
         var _ = opened.expelled().thenAccept(ground.fatal());
+        if (AuthorizerKeys.wasNotEnforced(config.given())) {
+            var _ = MetadataCatchUp.of(view, plan.nodeId(), incarnationId)
+                    .thenRun(() -> Authorization.reportLegacy(config, view.current()));
+        }
         follower.start();
         opened.start();
     }

@@ -40,7 +40,8 @@ public final class BrokerClientIds {
                 : "broker-" + brokerId + "-fetcher";
     }
 
-    static boolean isReserved(String clientId) {
+    /** Whether only a broker may use {@code clientId}. */
+    public static boolean isReserved(String clientId) {
         return clientId.startsWith(PREFIX);
     }
 

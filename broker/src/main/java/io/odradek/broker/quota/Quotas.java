@@ -2,11 +2,9 @@ package io.odradek.broker.quota;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.controller.image.AccessImage.QuotaEntity;
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.quota.Accounts;
 import io.odradek.controller.image.quota.Limits;
 import io.odradek.controller.image.quota.Quota;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
@@ -19,9 +17,7 @@ public final class Quotas {
     private final ThrottleTimes throttled = new ThrottleTimes();
     private volatile @Nullable Compiled compiled;
 
-    private volatile @Nullable Registered registered;
-
-    private record Registered(Map<Integer, BrokerImage> from, BrokerClientIds ids) {}
+    private final RegisteredClientIds brokerIds = new RegisteredClientIds();
 
     private record Compiled(PMap<QuotaEntity, PMap<String, Double>> from, Limits limits) {}
 
@@ -57,15 +53,8 @@ public final class Quotas {
     }
 
     /** Whether {@code clientId} is that of a registered broker. */
-    @SuppressWarnings("ReferenceEquality") // The map is replaced when it changes.
     boolean isBroker(String clientId) {
-        Map<Integer, BrokerImage> brokers = metadata.current().brokers();
-        Registered last = registered;
-        if (last == null || last.from != brokers) {
-            last = new Registered(brokers, new BrokerClientIds(brokers.values()));
-            registered = last;
-        }
-        return last.ids.contains(clientId);
+        return brokerIds.contains(metadata.current(), clientId);
     }
 
     /** What may be taken at once by who took nothing lately. */

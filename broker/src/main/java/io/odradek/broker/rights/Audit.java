@@ -1,23 +1,31 @@
 package io.odradek.broker.rights;
 
 import io.odradek.broker.net.RequestContext;
-import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.codec.Request;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One line for each refusal and for each change that somebody may make. Whoever asks again and again
- * for the same is mentioned once a minute. Thread-safe.
+ * The audit log: the principal, address, operation, resource and outcome of each refusal and of each change that is allowed. The
+ * same refusal is logged once a minute. Thread-safe.
  */
 final class Audit {
     private static final Logger LOG = LoggerFactory.getLogger("audit");
+
     private static final long AGAIN_NANOS = 60_000_000_000L;
     private static final int REMEMBERED = 1000;
+
+    /** A refused request gets one line. An allowed change gets more, up to {@link #ITEMS_MAX}. */
+    private static final int ITEMS_PER_LINE = 50;
+
+    private static final int ITEMS_MAX = 10_000;
 
     private static final Set<ApiKey> CHANGES = EnumSet.of(
             ApiKey.CREATE_TOPICS,
@@ -46,35 +54,56 @@ final class Audit {
             ApiKey.UNREGISTER_BROKER,
             ApiKey.UNREGISTER_CONTROLLER);
 
-    /** When what was refused to whom was mentioned last. In words: what clients name may be long. */
+    /** When each refusal was last logged. The keys are the logged texts, whose length is bounded. */
     private final Map<String, Long> recent = new ConcurrentHashMap<>();
 
-    void refused(RequestContext context, ApiKey key, Right lacking) {
-        String right = lacking.toString();
-        if (isNew(context, right)) {
+    private final boolean auditOnly;
+    private final String reason;
+
+    /** Of a broker that enforces ACLs. */
+    Audit() {
+        this(false, false);
+    }
+
+    Audit(boolean auditOnly, boolean plugin) {
+        this.auditOnly = auditOnly;
+        this.reason = plugin ? "the authorizer does not allow" : "no ACL allows";
+    }
+
+    void refused(RequestContext context, ApiKey key, List<Right> lacking) {
+        String client = client(context);
+        List<String> rights = lacking.stream()
+                .limit(ITEMS_PER_LINE)
+                .map(Right::toString)
+                .filter(right -> isNew(client, right))
+                .toList();
+        if (!rights.isEmpty()) {
             LOG.warn(
-                    "Refused {} to {} at {}: no ACL allows {}.",
+                    "{} {} to {}: {} {}{}.{}",
+                    auditOnly ? "Would have refused" : "Refused",
                     key.apiName(),
-                    ConfigKey.shown(context.principal()),
-                    context.clientHost(),
-                    right);
+                    client,
+                    reason,
+                    String.join(", ", rights),
+                    lacking.size() > ITEMS_PER_LINE ? " and " + (lacking.size() - ITEMS_PER_LINE) + " more" : "",
+                    auditOnly ? " It is not denied because of authorizer.audit.only." : "");
         }
     }
 
-    /** Who would follow as a broker that he is not. */
+    /** A client fetched as a broker that it is not. */
     void refused(RequestContext context, int replica) {
-        if (isNew(context, Integer.toString(replica))) {
+        String client = client(context);
+        if (isNew(client, Integer.toString(replica))) {
             LOG.warn(
-                    "Refused Fetch to {} at {}: it is not broker {} by node.principal and inter.broker.listener.name.",
-                    ConfigKey.shown(context.principal()),
-                    context.clientHost(),
+                    "Refused Fetch to {}: it is not broker {} by node.principal and inter.broker.listener.name, and so lacks ClusterAction on the cluster.",
+                    client,
                     replica);
         }
     }
 
-    private boolean isNew(RequestContext context, String what) {
+    private boolean isNew(String client, String what) {
         long now = System.nanoTime();
-        String refusal = String.join("\0", ConfigKey.shown(context.principal()), context.clientHost(), what);
+        String refusal = client + "\0" + what;
         Long last = recent.get(refusal);
         if (last != null && now - last < AGAIN_NANOS) {
             return false;
@@ -86,9 +115,29 @@ final class Audit {
         return true;
     }
 
-    void asked(RequestContext context, ApiKey key) {
-        if (CHANGES.contains(key)) {
-            LOG.info("{} by {} at {}.", key.apiName(), ConfigKey.shown(context.principal()), context.clientHost());
+    /** Logs {@code request} if it changes something. */
+    <Q extends Request> void allowed(RequestContext context, Guard<Q, ?> guard, Q request, Rights rights) {
+        if (!CHANGES.contains(guard.key()) || !LOG.isInfoEnabled()) {
+            return;
         }
+        List<String> items = Stream.concat(
+                        guard.needed(request).map(right -> rights.granted(right).toString()), AuditDetails.of(request))
+                .limit(ITEMS_MAX)
+                .toList();
+        int from = 0;
+        do {
+            List<String> line = items.subList(from, Math.min(items.size(), from + ITEMS_PER_LINE));
+            LOG.info(
+                    "{} by {}: allowed{}{}.",
+                    guard.key().apiName(),
+                    client(context),
+                    line.isEmpty() ? " without an ACL" : " ",
+                    String.join("; ", line));
+            from += ITEMS_PER_LINE;
+        } while (from < items.size());
+    }
+
+    private static String client(RequestContext context) {
+        return AuditText.word(context.principal()) + " at " + AuditText.word(context.clientHost());
     }
 }

@@ -2,62 +2,103 @@ package io.odradek.broker.rights;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.RequestContext;
-import io.odradek.controller.image.AccessImage.Acl;
+import io.odradek.broker.quota.BrokerClientIds;
+import io.odradek.broker.quota.RegisteredClientIds;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SecurityLevel;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.PMap;
 
-/** Who may do what at this broker. Thread-safe. */
+/** The authorizer of one broker or controller: the ACLs of the cluster's metadata, or a plug-in. Thread-safe. */
 public final class Authority {
-
     /**
-     * What the broker's configuration says.
+     * What the node's configuration says.
      *
      * @param superUsers may do everything, such as {@code User:admin}
      * @param openByDefault whether everybody may do what no ACL is about
-     * @param brokers whether a principal is that of a broker
-     * @param brokersListener where they do
+     * @param brokers whether a principal is one that brokers have
+     * @param brokersListener the inter-broker listener
      */
     public record Policy(
             Set<String> superUsers, boolean openByDefault, Predicate<String> brokers, String brokersListener) {}
 
-    /** All that one state of the ACLs was made into. */
-    private record Compiled(PMap<UUID, Acl> from, AclIndex index) {}
-
-    private final Policy policy;
-    private final MetadataView metadata;
-    private volatile @Nullable Compiled compiled;
-
-    public Authority(Policy policy, MetadataView metadata) {
-        this.policy = policy;
-        this.metadata = metadata;
+    public enum Mode {
+        ENFORCE,
+        /** Nothing is checked while the cluster is at {@code security.version} 0. */
+        ENFORCE_UNLESS_LEGACY,
+        /** Denials are logged, and the request is served. */
+        AUDIT_ONLY
     }
 
-    MetadataView metadata() {
+    private final Policy policy;
+    private final Mode mode;
+    private final Supplier<ClusterImage> metadata;
+    private final @Nullable PluginAuthorizer plugin;
+    private final AclIndexCache indexes = new AclIndexCache();
+    private final RegisteredClientIds brokerIds = new RegisteredClientIds();
+
+    /** Enforces the ACLs of the metadata. */
+    public Authority(Policy policy, MetadataView metadata) {
+        this(policy, Mode.ENFORCE, metadata::current, null);
+    }
+
+    /** @param plugin decides instead of ACLs and super users; null for none */
+    public Authority(Policy policy, Mode mode, Supplier<ClusterImage> metadata, @Nullable PluginAuthorizer plugin) {
+        this.policy = policy;
+        this.mode = mode;
+        this.metadata = metadata;
+        this.plugin = plugin;
+    }
+
+    Supplier<ClusterImage> metadata() {
         return metadata;
     }
 
-    /** The ACLs of now; another object after every change. */
-    PMap<UUID, Acl> acls() {
-        return metadata.current().access().acls();
+    @Nullable
+    PluginAuthorizer plugin() {
+        return plugin;
     }
 
-    /** What the client may do by {@code acls}. */
-    Rights of(RequestContext context, PMap<UUID, Acl> acls) {
-        boolean broker = context.listener().equals(policy.brokersListener())
-                && policy.brokers().test(context.principal());
-        return new Rights(policy, index(acls), context.principal(), context.clientHost(), broker);
+    boolean isAuditOnly() {
+        return mode == Mode.AUDIT_ONLY;
     }
 
-    @SuppressWarnings("ReferenceEquality") // The very ones; to compare them all would cost more than the index.
-    private AclIndex index(PMap<UUID, Acl> acls) {
-        Compiled last = compiled;
-        if (last == null || last.from != acls) {
-            last = new Compiled(acls, new AclIndex(acls.values()));
-            compiled = last;
-        }
-        return last.index;
+    boolean isSuspended(ClusterImage image) {
+        return mode == Mode.ENFORCE_UNLESS_LEGACY && SecurityLevel.isLegacy(image);
+    }
+
+    /** What the client may do. With a plug-in, that is only what a broker may do without one being called. */
+    Rights of(RequestContext context, ClusterImage image) {
+        boolean broker = isBroker(context, image);
+        return plugin != null
+                ? new Rights(context.principal(), false, broker, _ -> false)
+                : new Rights(
+                        policy, indexes.of(image.access().acls()), context.principal(), context.clientHost(), broker);
+    }
+
+    /**
+     * Whether another broker sent the request. The principal alone does not show that: on a plaintext listener everyone is
+     * ANONYMOUS, and a client may share the brokers' user. Only a registered broker knows its client id.
+     */
+    boolean isBroker(RequestContext context, ClusterImage image) {
+        return context.listener().equals(policy.brokersListener())
+                && brokerIds.contains(image, context.clientId())
+                && (policy.brokers().test(context.principal()) || hasClusterAction(context, image));
+    }
+
+    /** As brokers with a certificate for each host do. */
+    private boolean hasClusterAction(RequestContext context, ClusterImage image) {
+        return plugin == null
+                && indexes.of(image.access().acls())
+                        .allows(context.principal(), context.clientHost(), Operation.CLUSTER_ACTION.cluster(), false);
+    }
+
+    /** Whether the sender may be a restarted broker whose registration has not reached this node yet. */
+    boolean mayBeRestartedBroker(RequestContext context) {
+        return context.listener().equals(policy.brokersListener())
+                && BrokerClientIds.isReserved(context.clientId())
+                && !brokerIds.contains(metadata.get(), context.clientId());
     }
 }

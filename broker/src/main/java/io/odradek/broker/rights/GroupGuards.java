@@ -6,7 +6,7 @@ import static io.odradek.broker.rights.Operation.DESCRIBE;
 import static io.odradek.broker.rights.Operation.READ;
 import static io.odradek.broker.rights.Operation.WRITE;
 
-import io.odradek.broker.metadata.MetadataView;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ConsumerGroupDescribeRequest;
@@ -36,6 +36,7 @@ import io.odradek.wire.message.SyncGroupResponse;
 import io.odradek.wire.message.TxnOffsetCommitRequest;
 import io.odradek.wire.message.TxnOffsetCommitResponse;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ final class GroupGuards {
 
     private final TopicIds ids;
 
-    GroupGuards(MetadataView metadata) {
+    GroupGuards(Supplier<ClusterImage> metadata) {
         this.ids = new TopicIds(metadata);
     }
 

@@ -109,6 +109,15 @@ final class Guard<Q extends Request, R extends Response> {
                         .orElse(null);
     }
 
+    /** Every right that {@code request} needs, as a whole and for its parts. */
+    Stream<Right> needed(Q request) {
+        return Stream.of(
+                        needs.stream().flatMap(need -> Stream.ofNullable(need.apply(request))),
+                        more == null ? Stream.<Right>empty() : more.apply(request),
+                        parts.stream().flatMap(part -> part.needed(request)))
+                .flatMap(rights -> rights);
+    }
+
     List<Parts<Q, R, ?, ?>> parts() {
         return parts;
     }

@@ -5,7 +5,6 @@ import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -24,16 +23,14 @@ public final class Guards {
             ApiKey.GET_TELEMETRY_SUBSCRIPTIONS,
             ApiKey.PUSH_TELEMETRY);
 
-    private Guards() {}
+    private final Map<ApiKey, Guard<?, ?>> byKey = new EnumMap<>(ApiKey.class);
+    private final Authority authority;
+    private final Audit audit;
 
-    /**
-     * The handlers, asked only for what their clients may have.
-     *
-     * @param createsTopics whether a topic comes into being by being asked for
-     * @throws IllegalStateException when an API has no guard: it would be open to everybody
-     */
-    public static HandlerRegistry around(HandlerRegistry handlers, Authority authority, boolean createsTopics) {
-        Map<ApiKey, Guard<?, ?>> byKey = new EnumMap<>(ApiKey.class);
+    /** @param createsTopics whether a topic comes into being by being asked for */
+    public Guards(Authority authority, boolean createsTopics) {
+        this.authority = authority;
+        this.audit = new Audit(authority.isAuditOnly(), authority.plugin() != null);
         Stream.of(
                         new TopicGuards(authority.metadata(), createsTopics).all(),
                         new GroupGuards(authority.metadata()).all(),
@@ -44,24 +41,33 @@ public final class Guards {
                         ClusterGuards.all())
                 .flatMap(List::stream)
                 .forEach(guard -> byKey.put(guard.key(), guard));
-        Audit audit = new Audit();
-        List<ApiHandler<?>> guarded = new ArrayList<>();
-        for (ApiHandler<?> handler : handlers.all()) {
-            @Nullable Guard<?, ?> guard = byKey.get(handler.key());
-            if (guard != null) {
-                guarded.add(guarded(handler, guard, authority, audit));
-            } else if (FREE.contains(handler.key())) {
-                guarded.add(handler);
-            } else {
-                throw new IllegalStateException("nobody says who may ask for " + handler.key());
-            }
-        }
-        return new HandlerRegistry(guarded);
     }
 
-    @SuppressWarnings("unchecked") // Both are of one API.
-    private static <Q extends Request, R extends Response> ApiHandler<Q> guarded(
-            ApiHandler<Q> handler, Guard<?, ?> guard, Authority authority, Audit audit) {
-        return new GuardedHandler<>(handler, (Guard<Q, R>) guard, authority, audit);
+    /** {@link #around(ApiHandler)} for all of {@code handlers}. */
+    public static HandlerRegistry around(HandlerRegistry handlers, Authority authority, boolean createsTopics) {
+        Guards guards = new Guards(authority, createsTopics);
+        return handlers.with(handler -> guards.around(handler));
+    }
+
+    /**
+     * The handler, asked only for what its clients may have.
+     *
+     * @throws IllegalStateException when its API has no guard: it would be open to everybody
+     */
+    @SuppressWarnings("unchecked") // Guard and handler are of one API.
+    public <Q extends Request> ApiHandler<Q> around(ApiHandler<Q> handler) {
+        @Nullable Guard<?, ?> guard = byKey.get(handler.key());
+        if (guard == null) {
+            if (FREE.contains(handler.key())) {
+                return handler;
+            }
+            throw new IllegalStateException("nobody says who may ask for " + handler.key());
+        }
+        @Nullable PluginAuthorizer plugin = authority.plugin();
+        return new GuardedHandler<>(
+                plugin != null && PluginAclHandler.serves(handler.key()) ? plugin.serveAcls(handler) : handler,
+                (Guard<Q, Response>) guard,
+                authority,
+                audit);
     }
 }

@@ -18,7 +18,7 @@ enum Operation {
     DESCRIBE_TOKENS(14, "DescribeTokens");
 
     /** Stands for every operation in an ACL. */
-    private static final int ALL = 2;
+    static final int ALL = 2;
 
     private final int code;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,12 @@ record Parts<Q, R, T, U>(
         Map<ErrorCode, Q> requests = new EnumMap<>(ErrorCode.class);
         refused.forEach((error, parts) -> requests.put(error, only.apply(request, parts)));
         return new Split<>(only.apply(request, allowed), allowed.isEmpty(), requests, missing);
+    }
+
+    Stream<Right> needed(Q request) {
+        return Stream.ofNullable(in.apply(request))
+                .flatMap(List::stream)
+                .flatMap(part -> Stream.ofNullable(need.apply(request, part)));
     }
 
     /** Whether {@code request} has none of these parts. */

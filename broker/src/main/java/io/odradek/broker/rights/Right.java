@@ -29,6 +29,11 @@ record Right(
         return new Right(operation, resource, name, refusal, other);
     }
 
+    /** The operation on the resource alone, as an authorizer decides it. */
+    Right action() {
+        return new Right(operation, resource, name);
+    }
+
     Right refusedAs(ErrorCode error) {
         return new Right(operation, resource, name, error, instead);
     }

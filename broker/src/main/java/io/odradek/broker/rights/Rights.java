@@ -1,24 +1,33 @@
 package io.odradek.broker.rights;
 
-/** What one client may do, by the ACLs of one moment. Immutable. */
+import java.util.function.Predicate;
+
+/** What one client may do at one moment. */
 final class Rights {
-    private final Authority.Policy policy;
-    private final AclIndex acls;
     private final String principal;
-    private final String host;
     private final boolean everything;
     private final boolean broker;
+    private final Predicate<Right> authorizer;
 
     /**
+     * By ACLs.
+     *
      * @param broker whether it is one of the cluster's
      */
     Rights(Authority.Policy policy, AclIndex acls, String principal, String host, boolean broker) {
-        this.policy = policy;
-        this.acls = acls;
+        this(
+                principal,
+                policy.superUsers().contains(principal),
+                broker,
+                right -> acls.allows(principal, host, right, policy.openByDefault()));
+    }
+
+    /** @param authorizer decides a right by itself, without its alternative */
+    Rights(String principal, boolean everything, boolean broker, Predicate<Right> authorizer) {
         this.principal = principal;
-        this.host = host;
-        this.everything = policy.superUsers().contains(principal);
+        this.everything = everything;
         this.broker = broker;
+        this.authorizer = authorizer;
     }
 
     /** Whether no ACL counts for it. */
@@ -29,6 +38,12 @@ final class Rights {
     boolean has(Right right) {
         Right instead = right.instead();
         return everything || allows(right) || (instead != null && allows(instead));
+    }
+
+    /** By which the client has {@code right}: that itself, or its alternative. */
+    Right granted(Right right) {
+        Right instead = right.instead();
+        return instead == null || everything || allows(right) ? right : instead;
     }
 
     /** Such as {@code User:anna}. */
@@ -46,7 +61,7 @@ final class Rights {
         if (right.equals(Right.OF_BROKERS)) {
             return false;
         }
-        return acls.allows(principal, host, right, policy.openByDefault());
+        return authorizer.test(right);
     }
 
     /** Those of {@code operations}, bits of Kafka's codes, that it may do (KIP-430). */

@@ -1,6 +1,6 @@
 package io.odradek.broker.rights;
 
-import io.odradek.broker.metadata.MetadataView;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DelegationToken;
 import io.odradek.controller.image.Principal;
 import io.odradek.wire.api.ApiKey;
@@ -10,6 +10,7 @@ import io.odradek.wire.message.DescribeDelegationTokenRequest;
 import io.odradek.wire.message.DescribeDelegationTokenResponse;
 import io.odradek.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * (KIP-373). Who may renew a token, and end it, is written in it; no ACL changes that.
  */
 final class TokenGuards {
-    private final MetadataView metadata;
+    private final Supplier<ClusterImage> metadata;
 
-    TokenGuards(MetadataView metadata) {
+    TokenGuards(Supplier<ClusterImage> metadata) {
         this.metadata = metadata;
     }
 
@@ -45,7 +46,7 @@ final class TokenGuards {
     }
 
     private boolean isFor(DescribedDelegationToken shown, Rights rights) {
-        @Nullable DelegationToken token = metadata.current().access().tokens().get(shown.tokenId());
+        @Nullable DelegationToken token = metadata.get().access().tokens().get(shown.tokenId());
         return (token != null && token.concerns(Principal.of(rights.principal())))
                 || rights.has(Operation.DESCRIBE.token(shown.tokenId()))
                 || rights.has(Operation.DESCRIBE_TOKENS.user(

@@ -9,7 +9,7 @@ import static io.odradek.broker.rights.Operation.DESCRIBE_CONFIGS;
 import static io.odradek.broker.rights.Operation.READ;
 import static io.odradek.broker.rights.Operation.WRITE;
 
-import io.odradek.broker.metadata.MetadataView;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.config.TopicKeys;
 import io.odradek.wire.api.ApiKey;
@@ -43,6 +43,7 @@ import io.odradek.wire.message.ProduceResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What topics and their records need. */
@@ -50,14 +51,14 @@ final class TopicGuards {
     /** No topic's name begins so, and every name that can be is before it. */
     private static final String BEHIND_ALL = "~";
 
-    private final MetadataView metadata;
+    private final Supplier<ClusterImage> metadata;
     private final TopicIds ids;
     private final boolean createsTopics;
 
     /**
      * @param createsTopics whether a topic comes into being by being asked for
      */
-    TopicGuards(MetadataView metadata, boolean createsTopics) {
+    TopicGuards(Supplier<ClusterImage> metadata, boolean createsTopics) {
         this.metadata = metadata;
         this.ids = new TopicIds(metadata);
         this.createsTopics = createsTopics;
@@ -97,7 +98,7 @@ final class TopicGuards {
         if (topic == null) {
             return null;
         }
-        Map<String, String> configs = metadata.current().configsOf(ConfigResource.topic(topic));
+        Map<String, String> configs = metadata.get().configsOf(ConfigResource.topic(topic));
         return configs.containsKey(TopicKeys.TAKES_DEAD_LETTERS.name())
                         && TopicKeys.TAKES_DEAD_LETTERS.key().in(configs)
                 ? WRITE.topic(topic).or(Right.OF_BROKERS)
@@ -120,10 +121,15 @@ final class TopicGuards {
                         (request, some) -> request.toBuilder().topics(some).build(),
                         FetchResponse::responses,
                         (answer, all) -> answer.toBuilder().responses(all).build())
-                .asksForRest((request, _) -> request.toBuilder()
-                        .sessionId(0)
-                        .sessionEpoch(request.sessionEpoch() > 0 ? request.sessionEpoch() : -1)
-                        .build());
+                .asksForRest((request, _) -> withoutSession(request));
+    }
+
+    /** A full fetch opens no session, and an incremental one does not find its own. */
+    static FetchRequest withoutSession(FetchRequest request) {
+        return request.toBuilder()
+                .sessionId(0)
+                .sessionEpoch(request.sessionEpoch() > 0 ? request.sessionEpoch() : -1)
+                .build();
     }
 
     private static boolean isBroker(FetchRequest request) {
@@ -207,7 +213,7 @@ final class TopicGuards {
         if (name == null
                 || !createsTopics
                 || !request.allowAutoTopicCreation()
-                || metadata.current().topic(name).isPresent()) {
+                || metadata.get().topic(name).isPresent()) {
             return null;
         }
         return CREATE.topic(name).or(CREATE.cluster());
@@ -238,7 +244,7 @@ final class TopicGuards {
     /** Names what may be seen: a page must not end with the name of what may not. */
     private DescribeTopicPartitionsRequest ofAll(DescribeTopicPartitionsRequest request, Rights rights) {
         @Nullable Cursor cursor = request.cursor();
-        List<TopicRequest> visible = metadata.current().topicIds().keySet().stream()
+        List<TopicRequest> visible = metadata.get().topicIds().keySet().stream()
                 .filter(name -> cursor == null || name.compareTo(cursor.topicName()) >= 0)
                 .filter(name -> rights.has(DESCRIBE.topic(name)))
                 .map(TopicRequest::new)

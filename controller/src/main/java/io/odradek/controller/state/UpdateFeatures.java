@@ -32,9 +32,6 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
     /** What other rules rest on; it does not come and go with a level. */
     private static final Set<String> FIXED = Set.of("kraft.version", "eligible.leader.replicas.version");
 
-    /** The UUID version of the incarnation ids of releases 1 and 2. Later brokers use version 8. */
-    private static final int EARLIER_INCARNATION_VERSION = 4;
-
     Decision<ApiError> decide(View view) {
         List<MetadataRecord> records = new ArrayList<>();
         Set<String> names = new HashSet<>();
@@ -112,7 +109,7 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                     + AuthorizerKeys.AUDIT_ONLY.name() + "=true.");
         }
         List<Integer> outdated = image.brokers().values().stream()
-                .filter(UpdateFeatures::runsEarlierRelease)
+                .filter(SecurityLevel::isIgnoredBy)
                 .map(BrokerImage::id)
                 .sorted()
                 .toList();
@@ -121,10 +118,6 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                     "Brokers %s run a release that ignores %s. Upgrade them first, or remove those that are gone with kafka-cluster.sh unregister."
                             .formatted(outdated, SecurityLevel.FEATURE));
         }
-    }
-
-    private static boolean runsEarlierRelease(BrokerImage broker) {
-        return !broker.isAwaitedFromImport() && broker.incarnationId().version() == EARLIER_INCARNATION_VERSION;
     }
 
     private static Refusal invalid(String message) {

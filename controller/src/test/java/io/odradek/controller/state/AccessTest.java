@@ -10,8 +10,10 @@ import io.odradek.controller.image.AccessImage.QuotaEntity;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.AclFilter;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.state.AlterQuotas.Operation;
 import io.odradek.controller.state.AlterQuotas.Part;
 import io.odradek.controller.state.UpdateFeatures.Direction;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -174,6 +177,51 @@ final class AccessTest {
                         new UpdateFeatures.Item("metadata.version", 33, Direction.UPGRADE),
                         new UpdateFeatures.Item("no.version", 1, Direction.UPGRADE)));
         assertEquals(30, harness.image().features().get("metadata.version"));
+    }
+
+    @Test
+    void aNewClusterIsStrictAndStaysSo() {
+        assertFalse(SecurityLevel.isLegacy(harness.image()));
+        assertEquals(
+                ErrorCode.INVALID_UPDATE_VERSION,
+                update(false, new UpdateFeatures.Item(SecurityLevel.FEATURE, 0, Direction.UNSAFE_DOWNGRADE)));
+    }
+
+    @Test
+    void theSecurityLevelIsRaisedOnlyOnceNoBrokerRunsAnEarlierRelease() {
+        harness.run((_, _, _) -> Decision.of(List.of(ImageRecords.feature(SecurityLevel.FEATURE, 0)), true));
+        UUID earlier = UUID.fromString("00000000-0000-4000-8000-000000000001");
+        assertFalse(harness.register(harness.registration(9, "", earlier, -1))
+                .error()
+                .isError());
+        var raise = new UpdateFeatures.Item(SecurityLevel.FEATURE, 1, Direction.UPGRADE);
+        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, update(false, raise));
+        assertTrue(SecurityLevel.isLegacy(harness.image()));
+
+        UUID later = UUID.fromString("00000000-0000-8000-8000-000000000001");
+        List<MetadataRecord> upgraded = harness.image().brokers().keySet().stream()
+                .map(id -> ImageRecords.broker(new BrokerImage(id, 99, later, List.of(), "", true, false, List.of())))
+                .toList();
+        harness.run((_, _, _) -> Decision.of(upgraded, true));
+        assertEquals(ErrorCode.NONE, update(false, raise));
+        assertFalse(SecurityLevel.isLegacy(harness.image()));
+    }
+
+    private ErrorCode createForHost(String host) {
+        var acl = new Acl(2, "t", 3, "User:anna", host, 3, 2);
+        return harness.run(ControllerState.createAcls(new CreateAcls(List.of(acl))))
+                .getFirst()
+                .code();
+    }
+
+    @Test
+    void anAddressRangeMustBeWellFormedAndNeedsItsMetadataVersion() {
+        assertEquals(ErrorCode.NONE, createForHost("127.0.0.0/8"));
+        assertEquals(ErrorCode.INVALID_REQUEST, createForHost("127.0.0.0/33"));
+        assertEquals(
+                ErrorCode.NONE,
+                update(false, new UpdateFeatures.Item("metadata.version", 31, Direction.SAFE_DOWNGRADE)));
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, createForHost("10.0.0.0/8"));
     }
 
     private static Acl acl(int type, String name, int pattern, String principal) {

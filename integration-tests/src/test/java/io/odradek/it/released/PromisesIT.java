@@ -48,6 +48,7 @@ final class PromisesIT {
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("promises", 3)
             .with("metrics.listener", "127.0.0.{node}:" + metricsPort)
             .with("authorizer.class.name", AUTHORIZER)
+            .with("super.users", "User:ANONYMOUS")
             .with("offsets.topic.num.partitions", "3"));
     private final OfferedNode node = new OfferedNode(cluster);
 

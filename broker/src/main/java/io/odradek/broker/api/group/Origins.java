@@ -1,7 +1,11 @@
 package io.odradek.broker.api.group;
 
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.shared.TopicVisibility;
 import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.TopicRights;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a coordinator's {@link RequestOrigin} of the context of a request. */
 public final class Origins {
@@ -9,6 +13,24 @@ public final class Origins {
 
     /** Hosts are shown with a slash before them, as Kafka's tools have always printed them. */
     public static RequestOrigin of(RequestContext context) {
-        return new RequestOrigin(context.apiVersion(), context.clientId(), "/" + context.clientHost());
+        return new RequestOrigin(
+                context.apiVersion(),
+                context.clientId(),
+                "/" + context.clientHost(),
+                context.rights().equals(TopicRights.ALL)
+                        ? TopicVisibility.ALL
+                        : new Visibility(context.principal(), context.rights()));
+    }
+
+    private record Visibility(String principal, TopicRights rights) implements TopicVisibility {
+        @Override
+        public @Nullable List<String> describable(List<String> topics) {
+            return rights.describable(topics);
+        }
+
+        @Override
+        public Object version() {
+            return rights.version();
+        }
     }
 }

@@ -46,8 +46,18 @@ record StreamsHeartbeatHandler(StreamsGroups groups, WantedTopics topics)
                 Access.WRITE,
                 (protocol, now, out) -> protocol.heartbeat(from, request, now, out),
                 HeartbeatOutcome::refusal,
-                outcome ->
-                        responder.reply(outcome.missing().isEmpty() ? outcome.response() : create(context, outcome)));
+                outcome -> respond(context, outcome, responder));
+    }
+
+    private void respond(RequestContext context, HeartbeatOutcome outcome, Responder responder) {
+        if (outcome.missing().isEmpty()) {
+            responder.reply(outcome.response());
+            return;
+        }
+        context.rights()
+                .decideCreation(
+                        outcome.missing().stream().map(CreatableTopic::name).toList(),
+                        () -> responder.reply(create(context, outcome)));
     }
 
     /** Does not wait for them: the member is told what has gone wrong so far, and asks again. */

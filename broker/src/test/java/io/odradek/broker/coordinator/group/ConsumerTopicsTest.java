@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.coordinator.group.consumer.Topics;
+import io.odradek.broker.coordinator.group.shared.TopicVisibility;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Groups follow the topics they subscribe to, by name and by expression. */
@@ -90,6 +93,60 @@ final class ConsumerTopicsTest {
         regex.beat();
         regex.beat();
         assertEquals("a-0 b-0 b-1", regex.owned());
+    }
+
+    /** @param allowed null for an authorizer that has not decided */
+    private record Visibility(String principal, @Nullable Set<String> allowed) implements TopicVisibility {
+        @Override
+        public @Nullable List<String> describable(List<String> topics) {
+            return allowed == null
+                    ? null
+                    : topics.stream().filter(allowed::contains).toList();
+        }
+
+        @Override
+        public Object version() {
+            return this;
+        }
+    }
+
+    private void beat(ConsumerClient client, TopicVisibility as) {
+        coordinator.visibility = as;
+        client.beat();
+        client.beat();
+    }
+
+    @Test
+    void expressionSkipsTopicsThatTheUserMayNotDescribeAndFollowsItsRights() {
+        exist(Map.of("a", 1, "b", 1));
+        ConsumerClient regex = byRegex(coordinator, "[ab]");
+        beat(regex, new Visibility("User:anna", null));
+        assertEquals("", regex.owned());
+        beat(regex, new Visibility("User:anna", Set.of("a")));
+        assertEquals("a-0", regex.owned());
+        coordinator.failOver();
+        beat(regex, new Visibility("User:anna", null));
+        assertEquals("a-0", regex.owned());
+        beat(regex, new Visibility("User:anna", Set.of("b")));
+        assertEquals("b-0", regex.owned());
+    }
+
+    @Test
+    void theHeartbeatsOfAPrivilegedMemberDoNotWidenAnExpression() {
+        exist(Map.of("a", 1, "b", 1));
+        var anna = new Visibility("User:anna", Set.of("a"));
+        ConsumerClient restricted = byRegex(coordinator, "[ab]");
+        beat(restricted, anna);
+        ConsumerClient admin = new ConsumerClient(coordinator, "S");
+        admin.self.regex("[ab]");
+        for (int i = 0; i < 3; i++) {
+            beat(admin, TopicVisibility.ALL);
+            beat(restricted, anna);
+        }
+        assertEquals("a-0", restricted.owned() + admin.owned());
+        restricted.leave(-1);
+        beat(admin, TopicVisibility.ALL);
+        assertEquals("a-0 b-0", admin.owned());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.odradek.broker.coordinator.group;
 import io.odradek.broker.coordinator.group.shared.GroupMemory;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.shared.TopicVisibility;
 import io.odradek.broker.coordinator.runtime.Effects;
 import io.odradek.broker.coordinator.runtime.Now;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
@@ -37,6 +38,10 @@ final class TestCoordinator {
     private boolean commits = true;
     private ClusterImage image = ClusterImage.EMPTY;
     private long nowMs;
+
+    /** Of whichever client sends the next requests. */
+    TopicVisibility visibility = TopicVisibility.ALL;
+
     private GroupCoordinator coordinator;
 
     private final Effects effects = new Effects() {
@@ -79,7 +84,12 @@ final class TestCoordinator {
 
     <R> Answer<R> ask(int version, String clientId, Request<R> request) {
         Answer<R> answer = new Answer<>(version);
-        request.go(coordinator, new RequestOrigin((short) version, clientId, "/10.0.0.1"), answer, now(), effects);
+        request.go(
+                coordinator,
+                new RequestOrigin((short) version, clientId, "/10.0.0.1", visibility),
+                answer,
+                now(),
+                effects);
         settle();
         return answer;
     }

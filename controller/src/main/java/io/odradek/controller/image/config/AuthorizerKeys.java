@@ -1,6 +1,5 @@
 package io.odradek.controller.image.config;
 
-import static io.odradek.controller.image.config.ConfigKey.key;
 import static io.odradek.controller.image.config.ConfigKey.ofBoolean;
 
 import java.util.Map;
@@ -9,18 +8,19 @@ import java.util.Map;
 public final class AuthorizerKeys {
     public static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
-    public static final ConfigKey<String> CLASS_NAME = key(
-                    "authorizer.class.name",
-                    ConfigType.STRING,
-                    "",
-                    new ValueRule<>(STANDARD + ", or nothing", AuthorizerKeys::className, text -> text),
-                    "Empty: every client may do everything, and ACLs are refused. " + STANDARD + ": ACLs are enforced.")
-            .vital();
+    public static final ConfigKey<String> CLASS_NAME = PluginKeys.ofClass(
+            PluginKeys.AUTHORIZER,
+            ConfigType.STRING,
+            "",
+            "Empty: every client may do everything, and ACLs are refused. " + STANDARD
+                    + ": ACLs are enforced. Any other class is an Authorizer plug-in.");
 
     public static final ConfigKey<Boolean> AUDIT_ONLY = ofBoolean(
-            "authorizer.audit.only",
-            false,
-            "Odradek's own: the authorizer denies nothing, and the audit log shows what it would deny. For introducing ACLs in a running cluster.");
+                    "authorizer.audit.only",
+                    false,
+                    "Odradek's own: the authorizer denies nothing, and the audit log shows what it would deny. For introducing ACLs in a running cluster.")
+            .vital()
+            .with(ConfigKey.Trait.OWN);
 
     private AuthorizerKeys() {}
 
@@ -29,13 +29,5 @@ public final class AuthorizerKeys {
         return CLASS_NAME.in(given).equals(STANDARD)
                 && SecurityKeys.SUPER_USERS.in(given).isEmpty()
                 && !SecurityKeys.ALLOW_EVERYONE.in(given);
-    }
-
-    private static String className(String text) {
-        if (text.isEmpty() || text.equals(STANDARD)) {
-            return text;
-        }
-        throw new IllegalArgumentException(
-                "no classes are loaded into the broker; write " + STANDARD + ", which is built in, or nothing");
     }
 }

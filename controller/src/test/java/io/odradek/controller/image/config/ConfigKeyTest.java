@@ -102,12 +102,12 @@ final class ConfigKeyTest {
     }
 
     @Test
-    void aclsAreEnforcedOnceSomebodyCanChangeThem() {
-        String authorizer = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
-        assertFalse(SecurityKeys.enforcesAcls(Map.of("super.users", "User:admin")));
-        assertFalse(SecurityKeys.enforcesAcls(Map.of("authorizer.class.name", authorizer)));
-        assertTrue(SecurityKeys.enforcesAcls(Map.of("authorizer.class.name", authorizer, "super.users", "User:admin")));
-        assertTrue(SecurityKeys.enforcesAcls(
-                Map.of("authorizer.class.name", authorizer, "allow.everyone.if.no.acl.found", "true")));
+    void earlierReleasesEnforcedNoAclsWithoutAnAdministrator() {
+        String key = "authorizer.class.name";
+        assertTrue(AuthorizerKeys.wasNotEnforced(Map.of(key, AuthorizerKeys.STANDARD)));
+        assertFalse(AuthorizerKeys.wasNotEnforced(Map.of(key, "com.example.Authorizer")));
+        assertFalse(AuthorizerKeys.wasNotEnforced(Map.of(key, AuthorizerKeys.STANDARD, "super.users", "User:admin")));
+        assertFalse(AuthorizerKeys.wasNotEnforced(
+                Map.of(key, AuthorizerKeys.STANDARD, "allow.everyone.if.no.acl.found", "true")));
     }
 }

@@ -25,7 +25,7 @@ final class AccessControl {
 
     static HandlerRegistry around(BrokerCore broker, BrokerConfig config, LongSupplier nanoTime) {
         HandlerRegistry handlers = broker.handlers();
-        if (SecurityKeys.enforcesAcls(config.given())) {
+        if (!config.get(SecurityKeys.AUTHORIZER).isEmpty()) {
             var policy = new Authority.Policy(
                     Set.copyOf(config.get(SecurityKeys.SUPER_USERS)),
                     config.get(SecurityKeys.ALLOW_EVERYONE),

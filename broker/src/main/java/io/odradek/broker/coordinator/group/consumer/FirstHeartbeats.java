@@ -56,6 +56,7 @@ final class FirstHeartbeats {
                 || !assignor.equals(rebalancer.assignor(group));
         ConsumerGroup joined = MemberRules.group(groups, groupId, memberId);
         Member member = MemberRules.find(joined, memberId, instanceId);
+        joined.subscriptions().regexSubscribers().heard(member, from.visibility());
         rebalancer.advance(joined, member, regroup, Owned.NOTHING, image, now, out);
         timers.heard(joined, member, now);
         classicJoins.joinWaiting(joined, waiting, image, now, out);

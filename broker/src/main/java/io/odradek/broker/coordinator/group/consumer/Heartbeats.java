@@ -76,6 +76,7 @@ final class Heartbeats {
             regroup = MemberDescription.asksForOther(before, after) || !assignor.equals(rebalancer.assignor(group));
         }
         boolean mustTell = request.memberEpoch() != member.epoch() || isFull(request);
+        group.subscriptions().regexSubscribers().heard(member, from.visibility());
         boolean changed = rebalancer.advance(group, member, regroup, owned, image, now, out);
         timers.heard(group, member, now);
         return answer(group.groupId(), member, image, mustTell || changed);

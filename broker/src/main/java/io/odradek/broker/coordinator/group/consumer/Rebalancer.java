@@ -125,8 +125,12 @@ final class Rebalancer {
             if (regex.equals(later)) {
                 continue;
             }
-            List<String> topics = regexes.topics(regex, image, now.monotonicMs());
-            if (!topics.equals(group.subscriptions().topicsOf(regex))) {
+            // While the subscribers' rights are unknown, the resolution in the log stays.
+            @Nullable
+            List<String> topics = group.subscriptions()
+                    .regexSubscribers()
+                    .visible(regex, regexes.topics(regex, image, now.monotonicMs()));
+            if (topics != null && !topics.equals(group.subscriptions().topicsOf(regex))) {
                 out.append(Records.regex(group.groupId(), regex, topics, image.offset(), now.wallMs()));
             }
         }

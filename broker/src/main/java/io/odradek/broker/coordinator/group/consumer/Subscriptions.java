@@ -19,6 +19,7 @@ final class Subscriptions {
     private final ConsumerGroup group;
     private final TopicIndex index;
     private final Regexes regexes;
+    private final RegexSubscribers subscribers;
     private final NavigableMap<String, Integer> topics = new TreeMap<>();
     private final NavigableMap<String, Integer> expressions = new TreeMap<>();
     private final Map<String, ConsumerGroupRegularExpressionValue> resolved = new HashMap<>();
@@ -27,6 +28,11 @@ final class Subscriptions {
         this.group = group;
         this.index = index;
         this.regexes = regexes;
+        this.subscribers = new RegexSubscribers(group);
+    }
+
+    RegexSubscribers regexSubscribers() {
+        return subscribers;
     }
 
     void add(List<String> names, String regex) {
@@ -38,7 +44,12 @@ final class Subscriptions {
 
     void remove(List<String> names, String regex) {
         names.forEach(this::removeTopic);
-        if (!regex.isEmpty() && decrement(expressions, regex)) {
+        if (regex.isEmpty()) {
+            return;
+        }
+        boolean last = decrement(expressions, regex);
+        subscribers.released(regex, last);
+        if (last) {
             regexes.release(regex, group);
         }
     }

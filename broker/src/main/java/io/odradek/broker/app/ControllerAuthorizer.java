@@ -1,0 +1,190 @@
+package io.odradek.broker.app;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.odradek.broker.api.ForwardedApis;
+import io.odradek.broker.api.Forwarder;
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.broker.rights.Authority;
+import io.odradek.broker.rights.Guards;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.runtime.ForwardAuthorizer;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.MalformedMessageException;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.codec.UnsupportedVersionException;
+import io.odradek.wire.codec.WireReader;
+import io.odradek.wire.codec.WireWriter;
+import io.odradek.wire.control.ForwardRequest;
+import io.odradek.wire.control.ForwardResponse;
+import io.odradek.wire.frame.Frames;
+import io.odradek.wire.message.CreateTopicsRequest;
+import io.odradek.wire.message.Messages;
+import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Authorizes forwarded requests on the active controller by the same guards as on a broker, with the client's principal and
+ * address. It does not rely on the forwarding broker, which may have no authorizer. Confined to the controller's shard.
+ */
+final class ControllerAuthorizer implements ForwardAuthorizer {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerAuthorizer.class);
+
+    private final Shard shard;
+    private final Supplier<ClusterImage> committed;
+    private final String listener;
+    private final Guards guards;
+
+    /** @param listener the controller's, as an authorizer plug-in is shown it */
+    ControllerAuthorizer(Shard shard, Supplier<ClusterImage> committed, String listener, Authority authority) {
+        this.shard = shard;
+        this.committed = committed;
+        this.listener = listener;
+        this.guards = new Guards(authority, false);
+    }
+
+    @Override
+    public void authorize(
+            ForwardRequest request,
+            BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute,
+            Consumer<ForwardResponse> respond) {
+        Call call = new Call(request, execute, respond);
+        call.catching(call::start);
+    }
+
+    /** Releases 1 and 2 create the coordinators' topics in the name of the client that first needs them. */
+    private boolean isInternalTopicOfEarlierRelease(Request request) {
+        return request instanceof CreateTopicsRequest create
+                && create.topics().stream().allMatch(topic -> CoordinatorTopics.has(topic.name()))
+                && committed.get().brokers().values().stream().anyMatch(SecurityLevel::isIgnoredBy);
+    }
+
+    /** One forwarded request. */
+    private final class Call implements Responder {
+        private final ForwardRequest forwarded;
+        private final BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute;
+        private final Consumer<ForwardResponse> respond;
+        private final short version;
+        private ForwardResponse executed = ForwardResponse.getDefaultInstance();
+        private boolean answered;
+
+        Call(
+                ForwardRequest forwarded,
+                BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute,
+                Consumer<ForwardResponse> respond) {
+            this.forwarded = forwarded;
+            this.execute = execute;
+            this.respond = respond;
+            this.version = (short) forwarded.getApiVersion();
+        }
+
+        void start() {
+            // Every client has an address. A request without one is the node's own, which the controller listener has
+            // admitted.
+            if (forwarded.getClientHost().isEmpty()) {
+                execute.accept(forwarded, this::answer);
+                return;
+            }
+            @Nullable ApiKey key = ApiKey.forId(forwarded.getApiKey());
+            @Nullable ApiHandler<Request> handler = key == null ? null : ForwardedApis.handler(key, this::execute);
+            if (handler == null) {
+                fail(
+                        ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                        "A client may not send API " + forwarded.getApiKey() + " to the controller.");
+                return;
+            }
+            Request request = Messages.readRequest(
+                    handler.key(), new WireReader(forwarded.getBody().asReadOnlyByteBuffer()), version);
+            if (isInternalTopicOfEarlierRelease(request)) {
+                execute.accept(forwarded, this::answer);
+                return;
+            }
+            var context = new RequestContext(
+                    version,
+                    forwarded.getClientId(),
+                    forwarded.getClientHost(),
+                    forwarded.getPrincipal(),
+                    listener,
+                    shard);
+            guards.around(handler).handle(context, request, this);
+        }
+
+        private void execute(Request allowed, Responder responder) {
+            ForwardRequest rest = forwarded.toBuilder()
+                    .setBody(Forwarder.envelope(allowed, version).getBody())
+                    .build();
+            execute.accept(
+                    rest,
+                    result -> catching(() -> {
+                        if (result.getErrorCode() != 0) {
+                            answer(result);
+                            return;
+                        }
+                        executed = result;
+                        responder.reply(Frames.readResponseBody(
+                                new WireReader(result.getBody().asReadOnlyByteBuffer()), allowed.apiKey(), version));
+                    }));
+        }
+
+        @Override
+        public void reply(Response response) {
+            catching(() -> {
+                ByteBuffer body = ByteBuffer.allocate(response.size(version));
+                response.write(new WireWriter(body), version);
+                answer(executed.toBuilder()
+                        .setBody(UnsafeByteOperations.unsafeWrap(body.flip()))
+                        .build());
+            });
+        }
+
+        @Override
+        public void noReply() {
+            close("it has no response");
+        }
+
+        @Override
+        public void close(String why) {
+            fail(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "The controller refused the request: " + why + ".");
+        }
+
+        /** An exception on the controller's shard would stop the node. */
+        void catching(Runnable step) {
+            try {
+                step.run();
+            } catch (MalformedMessageException e) {
+                fail(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+            } catch (UnsupportedVersionException e) {
+                fail(ErrorCode.UNSUPPORTED_VERSION, String.valueOf(e.getMessage()));
+            } catch (RuntimeException e) {
+                LOG.error(
+                        "Failed to authorize a forwarded request of API {}. This is a bug.", forwarded.getApiKey(), e);
+                fail(ErrorCode.UNKNOWN_SERVER_ERROR, "The controller's log says why.");
+            }
+        }
+
+        private void fail(ErrorCode error, String message) {
+            answer(ForwardResponse.newBuilder()
+                    .setErrorCode(error.code())
+                    .setErrorMessage(message)
+                    .build());
+        }
+
+        private void answer(ForwardResponse response) {
+            if (!answered) {
+                answered = true;
+                respond.accept(response);
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.odradek.broker.rights;
+
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.plugin.AuthorizerPlugin;
+import io.odradek.wire.plugin.PluginPrincipal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The call site of an {@code Authorizer} plug-in. A request waits for the plug-in's decisions without blocking its event loop, and
+ * no decision is reused for another request, except in regex subscriptions. Thread-safe.
+ */
+public final class PluginAuthorizer {
+    private static final int REGEX_CLIENTS_MAX = 1_000;
+
+    private record Client(String principal, String host, String listener) {}
+
+    private final AuthorizerPlugin plugin;
+    private final Map<String, String> protocols;
+    private final ConnectionQueues queues = new ConnectionQueues();
+    private final ShareSessionTopics shareSessions = new ShareSessionTopics();
+    private final LruMap<Client, DescribableTopics> describable = new LruMap<>(REGEX_CLIENTS_MAX);
+
+    /** @param protocols the security protocol of each listener */
+    public PluginAuthorizer(AuthorizerPlugin plugin, Map<String, String> protocols) {
+        this.plugin = plugin;
+        this.protocols = Map.copyOf(protocols);
+    }
+
+    /** Serves the ACL API of {@code builtIn} through the plug-in, which stores its own ACLs. */
+    <Q extends Request> ApiHandler<Q> serveAcls(ApiHandler<Q> builtIn) {
+        return new PluginAclHandler<>(builtIn, plugin, this);
+    }
+
+    /** Authorizes and handles a request after those that its connection sent before. On the connection's shard. */
+    <Q extends Request, R extends Response> void enqueue(
+            GuardedHandler<Q, R> guarded, RequestContext context, Q request, Responder responder) {
+        queues.add(context, next -> new PluginRequest<>(this, guarded, context, request, responder, next).start());
+    }
+
+    ShareSessionTopics shareSessions() {
+        return shareSessions;
+    }
+
+    DescribableTopics describable(RequestContext context) {
+        return describable.computeIfAbsent(
+                new Client(context.principal(), context.clientHost(), context.listener()), DescribableTopics::new);
+    }
+
+    /**
+     * Whether each right is granted. Completes on another thread, and never exceptionally.
+     *
+     * @param audited false where the decisions only filter a response
+     */
+    CompletableFuture<Map<Right, Boolean>> authorize(
+            RequestContext context, ApiKey key, List<Right> rights, boolean audited) {
+        List<AuthorizerPlugin.Action> actions = rights.stream()
+                .map(right -> new AuthorizerPlugin.Action(
+                        right.operation().code(), right.resource().code(), right.name(), audited))
+                .toList();
+        return plugin.authorize(requester(context, key), actions).handle((results, failure) -> {
+            boolean usable = failure == null && results.size() == rights.size();
+            Map<Right, Boolean> decided = new HashMap<>();
+            for (int i = 0; i < rights.size(); i++) {
+                decided.put(rights.get(i), usable && results.get(i));
+            }
+            return decided;
+        });
+    }
+
+    AuthorizerPlugin.Requester requester(RequestContext context, ApiKey key) {
+        return new AuthorizerPlugin.Requester(
+                PluginPrincipal.of(context.principal(), null),
+                context.clientHost(),
+                context.listener(),
+                protocols.getOrDefault(context.listener(), "PLAINTEXT"),
+                key.id(),
+                context.apiVersion(),
+                context.clientId(),
+                -1);
+    }
+}

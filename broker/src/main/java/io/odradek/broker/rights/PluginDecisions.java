@@ -1,0 +1,110 @@
+package io.odradek.broker.rights;
+
+import io.odradek.broker.net.RequestContext;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.api.ApiKey;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plug-in's decisions for one request. Guards are synchronous, so an evaluation is run with every undecided right taken as
+ * granted; its result is discarded, the plug-in decides those rights in one call, and the evaluation is run again. Only a run that
+ * met no undecided right counts. Thread-safe.
+ */
+final class PluginDecisions implements Decisions {
+    /** A guard needs at most four, for alternatives and dependent parts. What is undecided after these is denied. */
+    private static final int CALLS_MAX = 6;
+
+    private final PluginAuthorizer plugin;
+    private final RequestContext context;
+    private final ApiKey key;
+    private final Supplier<ClusterImage> metadata;
+    private final Consumer<RuntimeException> failed;
+    private final Map<Right, Boolean> known = new ConcurrentHashMap<>();
+
+    /** @param failed receives what an evaluation or its continuation throws */
+    PluginDecisions(
+            PluginAuthorizer plugin,
+            RequestContext context,
+            ApiKey key,
+            Supplier<ClusterImage> metadata,
+            Consumer<RuntimeException> failed) {
+        this.plugin = plugin;
+        this.context = context;
+        this.key = key;
+        this.metadata = metadata;
+        this.failed = failed;
+    }
+
+    @Override
+    public Rights decided() {
+        return rights(right -> known.getOrDefault(right.action(), false));
+    }
+
+    private Rights rights(Predicate<Right> grants) {
+        return new Rights(context.principal(), false, false, grants);
+    }
+
+    @Override
+    public <T> void evaluate(Function<Rights, T> evaluation, Consumer<T> then) {
+        evaluate(false, evaluation, then);
+    }
+
+    /** @param audited whether a denial refuses the request, and does not just filter its response */
+    <T> void evaluate(boolean audited, Function<Rights, T> evaluation, Consumer<T> then) {
+        run(audited, evaluation, then, CALLS_MAX);
+    }
+
+    private <T> void run(boolean audited, Function<Rights, T> evaluation, Consumer<T> then, int callsLeft) {
+        try {
+            Set<Right> undecided = new LinkedHashSet<>();
+            T result =
+                    evaluation.apply(callsLeft == 0 ? decided() : rights(right -> presume(right.action(), undecided)));
+            if (undecided.isEmpty()) {
+                then.accept(result);
+                return;
+            }
+            var _ = plugin.authorize(context, key, List.copyOf(undecided), audited)
+                    .thenAccept(results -> {
+                        known.putAll(results);
+                        context.shard().execute(() -> run(audited, evaluation, then, callsLeft - 1));
+                    });
+        } catch (RuntimeException e) {
+            failed.accept(e);
+        }
+    }
+
+    private boolean presume(Right action, Set<Right> undecided) {
+        @Nullable Boolean granted = known.get(action);
+        if (granted == null) {
+            undecided.add(action);
+            return true;
+        }
+        return granted;
+    }
+
+    @Override
+    public @Nullable List<String> describable(List<String> topics) {
+        return plugin.describable(context).among(topics, source());
+    }
+
+    @Override
+    public Object version() {
+        return plugin.describable(context).version(source());
+    }
+
+    private DescribableTopics.Source source() {
+        return new DescribableTopics.Source(
+                rights -> plugin.authorize(context, key, rights, false),
+                metadata.get(),
+                context.shard().nanoTime());
+    }
+}

@@ -1,0 +1,78 @@
+package io.odradek.broker.rights;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.message.ShareAcknowledgeRequest;
+import io.odradek.wire.message.ShareFetchRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The topics of each share session. A ShareFetch names only the partitions that it adds, but an authorizer plug-in must decide on
+ * all of them before the request is handled. Thread-safe.
+ */
+final class ShareSessionTopics {
+    private static final int SESSIONS_MAX = 20_000;
+
+    /** Ids that are not in this broker's metadata, as that of a topic that was just created. */
+    private static final int UNKNOWN_TOPICS_MAX = 16;
+
+    private static final int OPEN = 0;
+    private static final int CLOSE = -1;
+
+    private final LruMap<UUID, List<UUID>> sessions = new LruMap<>(SESSIONS_MAX);
+
+    /** What handling {@code request} may look up; nothing for the requests of other APIs. */
+    List<Right> rightsFor(Request request, ClusterImage image) {
+        Stream<UUID> ids = switch (request) {
+            case ShareFetchRequest fetch -> topics(fetch);
+            case ShareAcknowledgeRequest acknowledge ->
+                acknowledge.topics().stream().map(topic -> topic.topicId());
+            default -> Stream.empty();
+        };
+        return ids.flatMap(id -> image.topic(id).stream())
+                .map(topic -> Operation.READ.topic(topic.name()))
+                .toList();
+    }
+
+    /** Notes an authorized request. False if it continues a session that was evicted here, which the client must open again. */
+    boolean track(Request request, ClusterImage image) {
+        if (!(request instanceof ShareFetchRequest fetch)) {
+            return true;
+        }
+        UUID key = key(fetch);
+        if (fetch.shareSessionEpoch() == CLOSE) {
+            sessions.remove(key);
+            return true;
+        }
+        if (fetch.shareSessionEpoch() > OPEN && sessions.get(key) == null) {
+            return false;
+        }
+        List<UUID> all = topics(fetch).toList();
+        sessions.put(
+                key,
+                Stream.concat(
+                                all.stream().filter(id -> image.topic(id).isPresent()),
+                                all.stream()
+                                        .filter(id -> image.topic(id).isEmpty())
+                                        .limit(UNKNOWN_TOPICS_MAX))
+                        .toList());
+        return true;
+    }
+
+    private Stream<UUID> topics(ShareFetchRequest fetch) {
+        @Nullable List<UUID> earlier = fetch.shareSessionEpoch() == OPEN ? null : sessions.get(key(fetch));
+        return Stream.concat(
+                        fetch.topics().stream().map(topic -> topic.topicId()),
+                        earlier == null ? Stream.empty() : earlier.stream())
+                .distinct();
+    }
+
+    /** A hash, because the client chooses the length of both ids. */
+    private static UUID key(ShareFetchRequest fetch) {
+        return UUID.nameUUIDFromBytes((fetch.groupId() + "\0" + fetch.memberId()).getBytes(StandardCharsets.UTF_8));
+    }
+}
