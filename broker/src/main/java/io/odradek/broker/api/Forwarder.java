@@ -1,5 +1,6 @@
 package io.odradek.broker.api;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.ImageWaits;
@@ -14,6 +15,7 @@ import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.frame.Frames;
+import io.odradek.wire.plugin.PluginPrincipal;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
@@ -56,6 +58,9 @@ public final class Forwarder {
     void forward(RequestContext context, Request request, short version, long timeoutMs, Consumer<Outcome> then) {
         ForwardRequest forward = envelope(request, version)
                 .setPrincipal(context.principal())
+                .setSerializedPrincipal(
+                        ByteString.copyFrom(PluginPrincipal.of(context.principal(), context.pluginPrincipal())
+                                .serialized()))
                 .setClientHost(context.clientHost())
                 .setClientId(context.clientId())
                 .setInternal(context.isInternal())

@@ -4,8 +4,10 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.odradek.broker.api.ForwardedApis;
 import io.odradek.broker.api.Forwarder;
 import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
+import io.odradek.broker.net.TopicRights;
 import io.odradek.broker.rights.Authority;
 import io.odradek.broker.rights.Guards;
 import io.odradek.controller.image.ClusterImage;
@@ -26,6 +28,7 @@ import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.Messages;
+import io.odradek.wire.plugin.PluginPrincipal;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -110,14 +113,24 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
                 execute.accept(forwarded, this::answer);
                 return;
             }
-            var context = new RequestContext(
+            guards.around(handler).handle(context(), request, this);
+        }
+
+        private RequestContext context() {
+            PluginPrincipal principal = PluginPrincipal.forwarded(
+                    forwarded.getPrincipal(), forwarded.getSerializedPrincipal().asReadOnlyByteBuffer());
+            return new RequestContext(
                     version,
                     forwarded.getClientId(),
                     forwarded.getClientHost(),
                     forwarded.getPrincipal(),
+                    false,
                     listener,
-                    shard);
-            guards.around(handler).handle(context, request, this);
+                    shard,
+                    ClientSoftware.UNKNOWN,
+                    null,
+                    TopicRights.ALL,
+                    principal.original());
         }
 
         private void execute(Request allowed, Responder responder) {

@@ -77,7 +77,7 @@ public final class PluginAuthorizer {
 
     AuthorizerPlugin.Requester requester(RequestContext context, ApiKey key) {
         return new AuthorizerPlugin.Requester(
-                PluginPrincipal.of(context.principal(), null),
+                PluginPrincipal.of(context.principal(), context.pluginPrincipal()),
                 context.clientHost(),
                 context.listener(),
                 protocols.getOrDefault(context.listener(), "PLAINTEXT"),

@@ -19,6 +19,11 @@ record Answers(Facts facts, Commands commands) {
     private static final long OPEN_MS_MIN = 5_000;
 
     List<Finding> cluster() {
+        return cluster(false);
+    }
+
+    /** @param securityLegacy whether the cluster is known to be at {@code security.version} 0 */
+    List<Finding> cluster(boolean securityLegacy) {
         TrafficRules traffic = new TrafficRules(facts, commands);
         return withGaps(List.of(
                 replication(true),
@@ -26,6 +31,7 @@ record Answers(Facts facts, Commands commands) {
                 traffic.writes(),
                 traffic.quotas(_ -> true),
                 GroupRules.ofAll(facts, commands, false),
+                new SecurityRules(facts.brokers(), securityLegacy, commands).findings(),
                 traffic.unmeasured(true)));
     }
 

@@ -49,8 +49,10 @@ public final class Explainer {
 
     /** A healthy cluster has no findings. */
     public Explanation cluster() {
-        return answer(
-                "Is anything wrong with the cluster?", (survey, next) -> new Answers(survey.cluster(), next).cluster());
+        return answer("Is anything wrong with the cluster?", (survey, next) -> {
+            boolean securityLegacy = survey.isSecurityLegacy();
+            return new Answers(survey.cluster(), next).cluster(securityLegacy);
+        });
     }
 
     public Explanation topic(String topic) {

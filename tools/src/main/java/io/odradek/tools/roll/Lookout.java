@@ -1,5 +1,6 @@
 package io.odradek.tools.roll;
 
+import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.partitions.Placement;
 import io.odradek.tools.partitions.Replies;
 import io.odradek.tools.partitions.Throttles;
@@ -11,22 +12,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Asks the cluster. Every call blocks for a bounded time. */
 record Lookout(Admin admin) {
     private static final int BRIEF_MS = 2_000;
+    private static final int SETTINGS_MS = 5_000;
 
     /** @param withConfigs whether {@code min.insync.replicas} is wanted, which costs most where topics are many */
     Snapshot look(boolean withConfigs) {
@@ -103,6 +110,41 @@ record Lookout(Admin admin) {
             return true;
         } catch (RetriableException _) {
             return false;
+        }
+    }
+
+    /** Reads the settings of the brokers that serve; one that does not answer or refuses is left out. */
+    Tightening tightening(Snapshot now) {
+        Map<Integer, NodeSecurity> brokers = new TreeMap<>();
+        admin.describeConfigs(
+                        now.serving().stream().map(Throttles::broker).toList(),
+                        new DescribeConfigsOptions().timeoutMs(SETTINGS_MS))
+                .values()
+                .forEach((broker, reply) -> ifAvailable(reply)
+                        .ifPresent(config -> brokers.put(
+                                Integer.valueOf(broker.name()),
+                                new NodeSecurity(config.entries().stream()
+                                        .filter(entry -> entry.value() != null)
+                                        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value))))));
+        boolean hasAcls = brokers.values().stream().anyMatch(node -> node.isEarlierRelease() && node.hasAuthorizer());
+        return new Tightening(
+                brokers,
+                now.serving().stream()
+                        .filter(id -> !brokers.containsKey(id))
+                        .sorted()
+                        .toList(),
+                NodeSecurity.isLegacy(Replies.of(admin.describeFeatures().featureMetadata())),
+                hasAcls
+                        ? ifAvailable(admin.describeAcls(AclBindingFilter.ANY).values())
+                                .orElse(List.of())
+                        : List.of());
+    }
+
+    private static <T> Optional<T> ifAvailable(Future<T> reply) {
+        try {
+            return Optional.of(Replies.of(reply));
+        } catch (RetriableException | AuthorizationException | SecurityDisabledException _) {
+            return Optional.empty();
         }
     }
 

@@ -59,7 +59,10 @@ public final class RollingRestartCommand extends Tool {
             description = "Only these nodes, also if they are down. Default: all brokers and voters.")
     private @Nullable String nodes;
 
-    @Option(names = "--dry-run", description = "Show the order and what stands in the way, and restart nothing.")
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Show the order, what stands in the way and what an upgrade will tighten, and restart nothing.")
     private boolean dryRun;
 
     @Option(
@@ -103,6 +106,7 @@ public final class RollingRestartCommand extends Tool {
                         out(),
                         List.of("NODE", "HOST", "ROLES", "NOW"),
                         chosen.stream().map(n -> row(lookout, now, n)).toList());
+                lookout.tightening(now).lines().forEach(out()::println);
             }
             chosen.forEach(node -> admit(now, node));
             if (!dryRun) {

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.gather;
 
+import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.Address;
 import io.odradek.tools.explain.facts.Broker;
 import io.odradek.tools.explain.facts.Directory;
@@ -20,6 +21,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
@@ -154,6 +156,16 @@ record NodeSource(Admin admin, Asking asking) {
                                 .reassignments())
                 .ifPresent(moves -> moves.forEach((partition, move) -> adding.put(partition, move.addingReplicas())));
         return new Quorum.Led(info.leaderId(), voters, adding);
+    }
+
+    /** False where that is unknown, which leaves a gap. */
+    boolean isSecurityLegacy() {
+        return asking.one(
+                        "the feature levels",
+                        ms -> admin.describeFeatures(new DescribeFeaturesOptions().timeoutMs(ms))
+                                .featureMetadata())
+                .map(NodeSecurity::isLegacy)
+                .orElse(false);
     }
 
     Map<Integer, List<Directory>> directories(Collection<Integer> brokers) {

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.gather;
 
+import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.Address;
 import io.odradek.tools.explain.facts.Broker;
 import io.odradek.tools.explain.facts.Change;
@@ -83,6 +84,14 @@ public final class Survey {
                         .filter(address -> !address.isWildcard() && address.port() > 0)
                         .toList(),
                 timing.patience());
+    }
+
+    /** Whether the cluster is at {@code security.version} 0. It is only looked up where a broker's settings make that matter. */
+    public boolean isSecurityLegacy() {
+        return brokers.stream()
+                        .map(broker -> new NodeSecurity(broker.settings().values()))
+                        .anyMatch(node -> node.ignoresAclsIfLegacy() || node.acceptsPlaintextIfLegacy())
+                && nodes.isSecurityLegacy();
     }
 
     public Facts cluster() {

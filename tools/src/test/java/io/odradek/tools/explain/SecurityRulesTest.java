@@ -1,0 +1,44 @@
+package io.odradek.tools.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.tools.explain.facts.Reach;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class SecurityRulesTest {
+    private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
+    private final Sketch sketch = new Sketch();
+
+    private void broker(int id, Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("log.flush.policy", "sync");
+        sketch.broker(id, false, Reach.ANSWERS, all);
+    }
+
+    private String alarms(boolean legacy) {
+        return Sketch.alarms(sketch.answers().cluster(legacy));
+    }
+
+    @Test
+    void theLegacyBehavioursAreProblemsUntilTheLevelIsRaised() {
+        broker(
+                1,
+                Map.of(
+                        "authorizer.class.name", STANDARD,
+                        "controller.listener.names", "CONTROLLER",
+                        "listener.security.protocol.map", "CONTROLLER:SSL",
+                        "listener.name.controller.ssl.client.auth", "requested"));
+        assertEquals("acls-not-enforced! controller-plaintext!", alarms(true));
+        assertEquals("", alarms(false));
+    }
+
+    @Test
+    void migrationSettingsAndABrokerWithoutTheAuthorizerAreWarnings() {
+        broker(1, Map.of("authorizer.class.name", STANDARD, "authorizer.audit.only", "true"));
+        broker(2, Map.of("controller.listener.allow.plaintext", "true"));
+        assertEquals("controller-plaintext acls-audit-only authorizer-missing", alarms(true));
+    }
+}
