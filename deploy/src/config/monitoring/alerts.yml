@@ -109,6 +109,14 @@ groups:
           summary: "{{ $labels.consumergroup }} is {{ $value }} records behind in {{ $labels.topic }}, and more each minute."
           action: "kafka-consumer-groups.sh --describe --group {{ $labels.consumergroup }} tells which partitions: add members, or find out what they wait for."
 
+      - alert: KafkaFailedLogins
+        expr: increase(kafka_server_socket_server_metrics_failed_authentication_total[5m]) > 30
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Logins keep failing at the listener {{ $labels.listener }} of {{ $labels.instance }}."
+          action: "The lines 'Failed login' of its server.log have the user, the address and the reason."
+
       - alert: KafkaEventLoopBlocked
         expr: increase(odradek_loop_long_turns_total[5m]) > 6
         for: 10m

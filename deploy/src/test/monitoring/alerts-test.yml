@@ -154,3 +154,13 @@ tests:
       - eval_time: 0s
         expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaLogCorruption", alertstate="firing"})'
         exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
+
+  - name: security
+    interval: 15s
+    input_series:
+      - {series: 'kafka_server_socket_server_metrics_failed_authentication_total{instance="a", listener="CLIENTS"}', values: '0x4 100x76'}
+      - {series: 'kafka_server_socket_server_metrics_failed_authentication_total{instance="b", listener="CLIENTS"}', values: '0+5x80'}
+    promql_expr_test:
+      - eval_time: 15m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaFailedLogins", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]

@@ -26,6 +26,8 @@ import io.odradek.broker.tls.Tls;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.TokenSecret;
+import io.odradek.controller.image.config.AddressLimit;
+import io.odradek.controller.image.config.ConfigException;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NetKeys;
@@ -108,6 +110,9 @@ final class BrokerRole implements AutoCloseable {
         this.config = config;
         this.plan = plan;
         this.disk = disk;
+        AddressLimit.lockout(config.given()).ifPresent(problem -> {
+            throw new ConfigException(problem);
+        });
         SecureRandom random = new SecureRandom();
         TokenLogins tokens = new TokenLogins(
                 TokenSecret.of(config.get(SecurityKeys.TOKEN_SECRET)).orElse(null),

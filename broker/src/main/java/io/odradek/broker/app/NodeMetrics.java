@@ -15,6 +15,7 @@ import io.odradek.broker.metrics.IdentityMetrics;
 import io.odradek.broker.metrics.IntegrityMetrics;
 import io.odradek.broker.metrics.LogSizes;
 import io.odradek.broker.metrics.LogUpkeepMetrics;
+import io.odradek.broker.metrics.LoginMetrics;
 import io.odradek.broker.metrics.MetadataMetrics;
 import io.odradek.broker.metrics.PartitionMetrics;
 import io.odradek.broker.metrics.ProcessMetrics;
@@ -27,10 +28,13 @@ import io.odradek.broker.metrics.RequestDetailMetrics;
 import io.odradek.broker.metrics.RequestMetrics;
 import io.odradek.broker.metrics.TopicMetrics;
 import io.odradek.broker.net.LoopWatch;
+import io.odradek.broker.security.LoginAudit;
 import io.odradek.controller.ControllerNode;
+import io.odradek.controller.image.config.Listener;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All that a node's roles show to who watches them. Thread-safe. */
@@ -108,6 +112,11 @@ final class NodeMetrics {
                     new BrokerMetrics(core::isInService, broker.servingTurns()),
                     broker.diskMetrics());
         }
+        List<String> listeners = Stream.concat(plan.listeners().stream(), plan.controllerListener().stream())
+                .map(Listener::name)
+                .distinct()
+                .toList();
+        show(registry, new LoginMetrics(LoginAudit.NODE, listeners, forBeans));
         if (controller != null) {
             show(registry, new QuorumMetrics(() -> state(controller), forBeans));
         }

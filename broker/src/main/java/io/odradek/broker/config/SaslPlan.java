@@ -42,7 +42,6 @@ public final class SaslPlan {
     private final SaslRuntime runtime;
 
     public SaslPlan(BrokerConfig config, NodePlan plan, SaslRuntime runtime) {
-        SaslSettings.validate(config);
         this.config = config;
         this.plan = plan;
         this.runtime = runtime;

@@ -87,6 +87,7 @@ final class BeanNames {
                         "Value"),
                 attribute("kafka_network_connections", SOCKETS, As.DOUBLE, "connection-count"),
                 ofSockets("kafka_network_connections_accepted", "connection-creation"),
+                ofSockets("kafka_server_socket_server_metrics_failed_authentication", "failed-authentication"),
                 ofSockets("kafka_network_bytes_in", "incoming-byte"),
                 ofSockets("kafka_network_bytes_out", "outgoing-byte"));
     }

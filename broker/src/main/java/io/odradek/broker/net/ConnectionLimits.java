@@ -45,7 +45,7 @@ final class ConnectionLimits {
             return "max.connections=" + ofListener + " of its listener are open already";
         }
         @Nullable Integer own = exceptions.get(address);
-        if (perAddress.getOrDefault(address, 0) >= (own == null ? mostPerAddress : own)) {
+        if (!refusesEveryAddress() && perAddress.getOrDefault(address, 0) >= (own == null ? mostPerAddress : own)) {
             return (own == null
                             ? "max.connections.per.ip=" + mostPerAddress
                             : "max.connections.per.ip.overrides=" + address.getHostAddress() + ":" + own)
@@ -66,8 +66,19 @@ final class ConnectionLimits {
         if (total >= most) {
             return "max.connections=" + most + " are open already";
         }
+        if (refusesEveryAddress()) {
+            return "max.connections.per.ip=0 are open from its address already";
+        }
         total++;
         return "";
+    }
+
+    /**
+     * Such a limit is refused now, but an earlier release may have stored it. It keeps that release's meaning, so that brokers still
+     * replicate and an administrator can remove it.
+     */
+    private boolean refusesEveryAddress() {
+        return mostPerAddress == 0 && exceptions.isEmpty();
     }
 
     synchronized void releaseSlot() {

@@ -19,7 +19,7 @@ final class MetricsReference {
 
             What a node shows for Prometheus at `http://HOST:PORT/metrics`, where `metrics.listener=HOST:PORT` is set. Names follow Apache Kafka's MBeans, as its JMX
             exporter writes them, and those of consumer groups follow kafka_exporter. This page is made of what a node shows; `MetricsReferenceTest` tells how.
-            A node that is only a controller has the last three parts.
+            A node that is only a controller has the last four parts.
 
             Of each metric there are 10,000 series at most, the first by name. A topic or group that nothing is to be said of has none.
 
@@ -112,6 +112,8 @@ final class MetricsReference {
             kafka_server_raftmetrics_current_epoch | elections | Rises by itself: the controllers lose each other; look at disks and network.
             kafka_server_raftmetrics_high_watermark | offset | Stays behind the next: a majority does not answer.
             kafka_server_raftmetrics_log_end_offset | offset | Stays behind that of the leader: this controller does not hear it.
+            ## Security
+            kafka_server_socket_server_metrics_failed_authentication_total | logins | Rises: wrong or expired credentials, or guessing. The `audit` log has the user, the address and the reason.
             ## Event loops
             odradek_loop_long_turns_total | times | Rises: something blocks a loop, and all its connections and partitions wait. The log has the stack.
             ## Process and machine

@@ -23,6 +23,8 @@ import io.odradek.wire.message.ConsumerGroupDescribeRequest;
 import io.odradek.wire.message.ConsumerGroupDescribeResponse;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
 import io.odradek.wire.message.ConsumerGroupHeartbeatResponse;
+import io.odradek.wire.message.IncrementalAlterConfigsRequest;
+import io.odradek.wire.message.IncrementalAlterConfigsResponse;
 import io.odradek.wire.message.JoinGroupRequest;
 import io.odradek.wire.message.JoinGroupResponse;
 import io.odradek.wire.message.MetadataRequest;
@@ -46,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -236,18 +239,40 @@ final class NodeSettingsTest {
         return directory.resolve(Files.exists(directory.resolve("a", partition)) ? "a" : "b");
     }
 
+    /** The limit also refuses new connections of the admin client, so an open connection sets and removes it. */
     @Test
     void aListenerHasItsOwnConnectionLimit() throws Exception {
-        String key = "listener.name.plaintext.max.connections";
         node.createTopic("limited", 0);
-        node.set(BROKER, key, "0");
-        try {
-            assertThrows(IOException.class, () -> node.produce("limited", null, new BatchBuilder()));
-            assertEquals("0", node.describe(key));
-        } finally {
-            node.set(BROKER, key, null);
+        try (KafkaClient open = new KafkaClient(node.port())) {
+            limitListener(open, "0");
+            try {
+                RunningNode.await("a refused connection", () -> !connects());
+                assertThrows(IOException.class, () -> node.produce("limited", null, new BatchBuilder()));
+            } finally {
+                limitListener(open, null);
+            }
         }
+        RunningNode.await("an accepted connection", this::connects);
         assertEquals(ErrorCode.NONE, node.produce("limited", null, new BatchBuilder()));
+    }
+
+    private boolean connects() {
+        try {
+            node.call(ApiVersionsRequest.builder().build(), 0, ApiVersionsResponse.class);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static void limitListener(KafkaClient client, @Nullable String limit) throws IOException {
+        var change = new IncrementalAlterConfigsRequest.AlterableConfig(
+                "listener.name.plaintext.max.connections", (byte) (limit == null ? 1 : 0), limit);
+        var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource(
+                BROKER.type().id(), "1", List.of(change));
+        var response = client.call(
+                new IncrementalAlterConfigsRequest(List.of(resource), false), 1, IncrementalAlterConfigsResponse.class);
+        assertEquals(0, response.responses().getFirst().errorCode());
     }
 
     /** Asserts only a lower bound, which a slow machine cannot break. */

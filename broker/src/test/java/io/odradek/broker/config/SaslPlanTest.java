@@ -7,21 +7,35 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.odradek.broker.security.BlockingSteps;
 import io.odradek.broker.security.PlainLogin;
 import io.odradek.broker.security.SaslMechanism;
+import io.odradek.broker.security.SaslMechanism.Turn;
 import io.odradek.broker.security.TokenLogins;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.log.io.NioDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What server.properties says of who speaks. */
 final class SaslPlanTest {
     private static final String USERS = "listener.name.clients.plain.sasl.jaas.config";
+
+    private static final String JAAS_FILE = "java.security.auth.login.config";
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+    private static final String DISALLOWED_MODULES = "org.apache.kafka.disallowed.login.modules";
 
     private final Map<String, String> properties = new TreeMap<>(Map.of(
             "process.roles", "broker",
@@ -101,6 +115,108 @@ final class SaslPlanTest {
         assertTrue(refusal().contains("custom classes are not supported"), refusal());
     }
 
+    @AfterEach
+    void clearSystemProperties() {
+        List.of(JAAS_FILE, ALLOWED_URLS, DISALLOWED_MODULES).forEach(System::clearProperty);
+    }
+
+    private Turn logIn(String user, String password) {
+        return plan().mechanisms("CLIENTS", Map::of, TOKENS)
+                .getFirst()
+                .begin()
+                .next(ByteString.copyFromUtf8("\0" + user + "\0" + password));
+    }
+
+    private List<String> users(String... candidates) {
+        return Stream.of(candidates)
+                .filter(user -> logIn(user, "p") instanceof Turn.Accepted)
+                .toList();
+    }
+
+    private static void jaasFile(Path directory, String text) throws IOException {
+        System.setProperty(
+                JAAS_FILE,
+                Files.writeString(directory.resolve("jaas.conf"), text).toString());
+    }
+
+    @Test
+    void theKeyOverridesTheListenersSectionWhichOverridesKafkaServer(@TempDir Path directory) throws IOException {
+        properties.put("sasl.enabled.mechanisms", "PLAIN");
+        String general =
+                "\uFEFFKafkaServer {\r\n %s required user_scram=p;\r\n %s required \"user_a@example.com\"=p;\r\n};\r\n"
+                        .formatted(JaasContext.SCRAM, JaasContext.PLAIN);
+        String[] all = {"scram", "a@example.com", "section", "key"};
+        jaasFile(directory, general + "Client { org.apache.zookeeper.server.auth.DigestLoginModule required; };");
+        assertEquals(List.of("a@example.com"), users(all));
+        jaasFile(
+                directory,
+                general + "clients.KafkaServer { %s required user_section=p; };".formatted(JaasContext.PLAIN));
+        assertEquals(List.of("section"), users(all));
+        properties.put(USERS, JaasContext.PLAIN + " required user_key=p;");
+        assertEquals(List.of("key"), users(all));
+    }
+
+    @Test
+    void anUnusableJaasFileStopsTheStartWithoutShowingSecrets(@TempDir Path directory) throws IOException {
+        jaasFile(directory, "KafkaServer {\n M \"hunter2\"; };");
+        assertFalse(refusal().contains("hunter2"), refusal());
+        jaasFile(directory, "KafkaServer {\n M required a \"hunter2\"; };");
+        assertTrue(refusal().contains("Line 2") && !refusal().contains("hunter2"), refusal());
+        jaasFile(directory, "KafkaServer { com.example.LdapLoginModule required; };");
+        assertTrue(refusal().contains("com.example.LdapLoginModule in the section KafkaServer"), refusal());
+        jaasFile(directory, "KafkaServer { %s required; };".formatted(JaasContext.SCRAM));
+        System.setProperty(DISALLOWED_MODULES, "a, " + JaasContext.SCRAM);
+        assertTrue(refusal().contains(DISALLOWED_MODULES), refusal());
+        System.setProperty(JAAS_FILE, directory.resolve("missing").toString());
+        assertTrue(refusal().contains("missing (-D" + JAAS_FILE + ") cannot be read"), refusal());
+    }
+
+    @Test
+    void aListenerAndAMechanismHaveTheirOwnSessionLifetime() {
+        properties.put("sasl.enabled.mechanisms", "PLAIN");
+        properties.put(USERS, "PlainLoginModule required user_anna=p user_empty=\"\";");
+        assertInstanceOf(Turn.Refused.class, logIn("empty", ""));
+        long hours = 1;
+        for (String prefix : List.of("", "listener.name.clients.", "listener.name.clients.plain.")) {
+            properties.put(prefix + "connections.max.reauth.ms", Long.toString(hours * 3_600_000));
+            long until =
+                    assertInstanceOf(Turn.Accepted.class, logIn("anna", "p")).until();
+            assertEquals(hours++, Math.round((until - System.currentTimeMillis()) / 3_600_000.0), prefix);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sasl.login.class, com.example.Mine",
+        "listener.name.clients.gssapi.sasl.login.callback.handler.class, com.example.Mine",
+        "listener.name.clients.sasl.client.callback.handler.class, com.example.Mine",
+        "sasl.oauthbearer.jwt.validator.class, org.apache.kafka.common.security.oauthbearer.ClientJwtValidator",
+        "sasl.oauthbearer.jwt.retriever.class, org.apache.kafka.common.security.oauthbearer.JwtBearerJwtRetriever",
+        "sasl.server.callback.handler.class, com.example.Mine",
+        "listener.name.clients.sasl.server.callback.handler.class, com.example.Mine",
+        "connections.max.reauth.ms, 1h",
+        "listener.name.clients.connections.max.reauth.ms, 1h",
+        "connection.failed.authentication.delay.ms, -1",
+        "max.connections.per.ip.overrides, 10.0.0.7",
+        "listener.name.clients.max.connections, few"
+    })
+    void aSettingThatCannotBeEnforcedStopsTheStart(String key, String value) {
+        properties.put(key, value);
+        assertTrue(refusal().contains(key), refusal());
+    }
+
+    @Test
+    void allowedUrlsAreEnforcedOnceSet() {
+        properties.put("sasl.enabled.mechanisms", "OAUTHBEARER");
+        properties.put("sasl.oauthbearer.jwks.endpoint.url", "file:/keys.json");
+        properties.put("sasl.oauthbearer.allow.unverified.audience", "true");
+        properties.put("sasl.oauthbearer.allow.unverified.issuer", "true");
+        System.setProperty(ALLOWED_URLS, "file:/other.json");
+        assertTrue(refusal().contains(ALLOWED_URLS), refusal());
+        System.setProperty(ALLOWED_URLS, "file:/other.json, file:/keys.json");
+        assertEquals(List.of("OAUTHBEARER"), mechanisms("CLIENTS"));
+    }
+
     @Test
     void whatIsMissingIsNamed() {
         properties.put("sasl.enabled.mechanisms", "PLAIN");
@@ -110,6 +226,8 @@ final class SaslPlanTest {
         properties.put(USERS, "PlainLoginModule required user_anna=\"secret\";");
         properties.put("inter.broker.listener.name", "CLIENTS");
         assertTrue(refusal().contains("add username=\"...\" password=\"...\" to " + USERS), refusal());
+        properties.put("sasl.enabled.mechanisms", "GSSAPI");
+        assertTrue(refusal().contains("has no Kerberos login"), refusal());
         properties.put("sasl.enabled.mechanisms", "SCRAM-SHA-256");
         assertTrue(refusal().contains("add it to sasl.enabled.mechanisms"), refusal());
     }

@@ -134,7 +134,8 @@ final class FullPortTest {
     private void nobodyIsServed() throws IOException {
         for (Request request : List.of(HELLO, QUESTION, fetch(2))) {
             KafkaClient another = client();
-            assertThrows(IOException.class, () -> another.call(request, 4, Response.class), request::toString);
+            int version = request.apiKey() == ApiKey.FETCH ? 17 : 3;
+            assertThrows(IOException.class, () -> another.call(request, version, Response.class), request::toString);
         }
     }
 
@@ -167,6 +168,12 @@ final class FullPortTest {
         nobodyIsServed();
         port.limitAddresses(Map.of());
         isServed(client(), client());
+    }
+
+    @Test
+    void aStoredLimitOfZeroForAllAddressesCanStillBeRemoved() throws Exception {
+        open(100, 0);
+        onlyBrokersAndAdministratorsAreServed();
     }
 
     @Test

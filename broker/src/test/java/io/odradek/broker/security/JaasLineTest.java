@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Map;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +23,28 @@ final class JaasLineTest {
         assertEquals(
                 Map.of("username", "anna", "password", "a;b"),
                 JaasLine.parse(text).options());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "M required \"user_a@example.com\"=\"x\" 'user_b c'='y';",
+                "/* first */ M /* ; */ required // a=\"hidden\"\r\n b=\"x\" /* c=\"hidden\" */ ; // last",
+                "M required / a=\"hidden\"\n b=\"//kept/*too*/\";",
+                "M required a=true/* c */b=word// c\n c = /* c */ \"x\";",
+                "M optional a=\"\\n\\t\\\\\\\"\\101\\7\\477\\q\" b='it\\'s';",
+                "\"M\" sufficient user_änna=\"ö\" a.b-c$=x_1 a=\"\" a=\"last\";"
+            })
+    void isReadAsApacheKafkaReadsIt(String text) {
+        var apache = JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(text)));
+        assertEquals(JaasLine.of(apache.configurationEntries().getFirst()), JaasLine.parse(text));
+    }
+
+    @Test
+    void unquotedValuesOfEarlierReleasesStillWork() {
+        assertEquals(
+                Map.of("a", "1234", "b", "/etc/x//y", "c", "p@ss/*="),
+                JaasLine.parse("M required a=1234 b=/etc/x//y c=p@ss/*=;").options());
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.odradek.controller.image.config;
 
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * How many connections may be open from one host.
  *
@@ -18,6 +21,15 @@ public record AddressLimit(String host, int connections) {
             throw new IllegalArgumentException("it must be a list of host:number, as 10.0.0.7:200.");
         }
         return new AddressLimit(host, NUMBER.reader().apply(Texts.bare(text.substring(colon + 1))));
+    }
+
+    /** Why these settings would refuse every connection, as a sentence; empty if they do not. */
+    public static Optional<String> lockout(Map<String, String> settings) {
+        return NetKeys.CONNECTIONS_PER_IP.in(settings) == 0
+                        && NetKeys.CONNECTIONS_OF_ADDRESSES.in(settings).isEmpty()
+                ? Optional.of(
+                        "max.connections.per.ip is 0, which refuses every address: also set max.connections.per.ip.overrides, or raise it.")
+                : Optional.empty();
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class SaslKeys {
     }
 
     /** The definition of such a key; {@link #JAAS} has none. */
-    public static Optional<ConfigKey<?>> find(String rest) {
+    private static Optional<ConfigKey<?>> find(String rest) {
         Matcher mechanism = MECHANISM.matcher(rest);
         return Optional.ofNullable(
                 mechanism.lookingAt()

@@ -7,7 +7,6 @@ import static io.odradek.controller.image.config.ConfigKey.ofLong;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Who speaks, and who may do what. */
@@ -117,15 +116,6 @@ public final class SecurityKeys {
                             TOKEN_CHECK_MS),
                     KerberosKeys.ALL.stream())
             .toList();
-
-    /** What an operator must hear who believes that ACLs protect this broker. */
-    public static final String NOT_ENFORCED = AUTHORIZER.name()
-            + " is set, but super.users is not: nobody could change ACLs any more. So they ARE NOT ENFORCED, only kept and shown, and EVERYBODY MAY DO EVERYTHING. Add super.users=User:NAME to enforce them.";
-
-    /** Whether ACLs decide who may do what. */
-    public static boolean enforcesAcls(Map<String, String> given) {
-        return !AUTHORIZER.in(given).isEmpty() && (!SUPER_USERS.in(given).isEmpty() || ALLOW_EVERYONE.in(given));
-    }
 
     private static List<String> users(String text) {
         return Arrays.stream(text.split(";", -1))

@@ -1,0 +1,31 @@
+package io.odradek.broker.metrics;
+
+import io.odradek.broker.security.LoginAudit;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Failed logins. Every listener has a series from the start, so that the first failure shows as a rate. Thread-safe.
+ *
+ * @param summed one series for all listeners, as the socket server's MBean has
+ */
+public record LoginMetrics(LoginAudit audit, List<String> listeners, boolean summed) implements MultiCollector {
+    @Override
+    public MetricSnapshots collect() {
+        Map<Labels, Double> failures = new HashMap<>();
+        listeners.forEach(listener -> failures.merge(
+                summed ? Labels.EMPTY : Labels.of("listener", listener),
+                (double) audit.failures(listener),
+                Double::sum));
+        Families shown = new Families();
+        shown.counters(
+                "kafka_server_socket_server_metrics_failed_authentication",
+                "Failed SASL logins, re-authentications and TLS handshakes",
+                failures);
+        return shown.snapshots();
+    }
+}
