@@ -135,8 +135,19 @@ public final class ControllerNode implements AutoCloseable {
                     new TcpLivenessProbe(network),
                     watch -> built.updateAndGet(_ -> raftTransport(config, shard, loops, watch, access)));
             GrpcRaftTransport transport = Objects.requireNonNull(built.get(), "built by open");
+            ControlAccess.Facts facts = new ControlAccess.Facts(
+                    core::committed,
+                    core::leaderId,
+                    core::isSecurityLegacy,
+                    config.settings().users());
             ControlServer server = ControlServer.start(
-                    listen(config), id, config.clusterId(), loops, transport, core.service(), access);
+                    listen(config),
+                    id,
+                    config.clusterId(),
+                    loops,
+                    transport,
+                    core.service(),
+                    access.accepting().apply(facts));
             running.set(core);
             shard.start();
             core.start();

@@ -127,12 +127,12 @@ final class SecuringIT {
                 "NODES",
                 "listener.security.protocol.map",
                 "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,NODES:SSL",
-                "listener.name.controller.ssl.client.auth",
-                "requested");
+                "controller.listener.allow.plaintext",
+                "true");
     }
 
     private static Map<String, String> demanded() {
-        return Map.of("listener.name.controller.ssl.client.auth", "required", "node.principal", "User:node-{id}");
+        return Map.of("controller.listener.allow.plaintext", "false", "node.principal", "User:node-{id}");
     }
 
     private void restart(ProcessCluster cluster, NodeProcess node, Map<String, String> settings) throws IOException {

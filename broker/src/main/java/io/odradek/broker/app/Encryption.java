@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePlan;
 import io.odradek.broker.config.TlsPlan;
+import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.tls.ControlTls;
 import io.odradek.broker.tls.KeyRing;
 import io.odradek.broker.tls.Tls;
@@ -12,55 +13,66 @@ import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.log.io.Disk;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keys of the listeners that encrypt, as they are on the disk. Immutable. */
-final class Encryption {
+/** The keys of the listeners that encrypt, as they are on the disk, and the way to the controllers. Thread-safe. */
+final class Encryption implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
     private static final Duration RENEWAL = Duration.ofSeconds(10);
 
+    private final TlsPlan plan;
     private final Map<String, Tls> byListener;
-    private final ControlAccess controllers;
-    private final List<KeyRing<?>> all;
+    private final Map<String, KeyRing<?>> rings;
+    private final ControlSecurity controllers;
 
-    private Encryption(Map<String, Tls> byListener, ControlAccess controllers, List<KeyRing<?>> all) {
+    private Encryption(
+            TlsPlan plan, Map<String, Tls> byListener, Map<String, KeyRing<?>> rings, ControlSecurity controllers) {
+        this.plan = plan;
         this.byListener = Map.copyOf(byListener);
+        this.rings = Map.copyOf(rings);
         this.controllers = controllers;
-        this.all = List.copyOf(all);
     }
 
     /**
      * @throws StartupException when a listener's keys cannot be used
      */
-    static Encryption open(BrokerConfig config, NodePlan plan, Disk disk) throws StartupException {
-        TlsPlan encryption = new TlsPlan(config, plan);
+    static Encryption open(BrokerConfig config, NodePlan node, Disk disk) throws StartupException {
+        TlsPlan plan = new TlsPlan(config, node);
         Map<String, Tls> byListener = new HashMap<>();
-        for (Listener listener : plan.listeners()) {
-            Optional<TlsSettings> settings = encryption.settings(listener.name());
+        Map<String, KeyRing<?>> rings = new HashMap<>();
+        for (Listener listener : node.listeners()) {
+            Optional<TlsSettings> settings = plan.settings(listener.name());
             if (settings.isPresent()) {
-                byListener.put(listener.name(), open(listener.name(), settings.get(), disk));
+                Tls tls = open(listener.name(), settings.get(), disk);
+                byListener.put(listener.name(), tls);
+                rings.put(listener.name(), tls.keys());
             }
         }
-        List<KeyRing<?>> all = new ArrayList<>();
-        byListener.values().forEach(tls -> all.add(tls.keys()));
-        Optional<TlsPlan.ControlPlane> between = encryption.controllers();
-        if (between.isEmpty()) {
-            return new Encryption(byListener, ControlAccess.OPEN, all);
+        @Nullable ControlTls control = null;
+        Optional<TlsSettings> between = plan.settings(node.controllers());
+        if (between.isPresent()) {
+            try {
+                control = ControlTls.open(between.get(), disk);
+            } catch (TlsException e) {
+                throw unusable(node.controllers(), e);
+            }
+            rings.put(node.controllers(), control.keys());
         }
-        try {
-            ControlTls tls = ControlTls.open(between.get().settings(), disk);
-            all.add(tls.keys());
-            return new Encryption(byListener, access(config, plan, between.get(), tls), all);
-        } catch (TlsException e) {
-            throw unusable(plan.controllers(), e);
-        }
+        rings.keySet().stream()
+                .filter(plan::ignoresClientAuth)
+                .forEach(listener -> LOG.warn(
+                        "ssl.client.auth does not apply to the SASL_SSL listener {}. To ask its clients for certificates, set listener.name.{}.ssl.client.auth.",
+                        listener,
+                        listener.toLowerCase(Locale.ROOT)));
+        return new Encryption(plan, byListener, rings, new ControlSecurity(config, node, control, disk));
     }
 
     private static Tls open(String listener, TlsSettings settings, Disk disk) throws StartupException {
@@ -68,27 +80,13 @@ final class Encryption {
             Tls tls = Tls.open(settings, disk);
             if (!tls.isNative()) {
                 LOG.info(
-                        "The listener {} encrypts with the JDK's TLS, which takes more CPU time: BoringSSL does not load here, or cannot keep to ssl.cipher.suites.",
+                        "The listener {} encrypts with the JDK's TLS, which takes more CPU time: BoringSSL does not load here, or cannot honour the ssl.* keys or jdk.tls.disabledAlgorithms.",
                         listener);
             }
             return tls;
         } catch (TlsException e) {
             throw unusable(listener, e);
         }
-    }
-
-    private static ControlAccess access(
-            BrokerConfig config, NodePlan plan, TlsPlan.ControlPlane wanted, ControlTls tls) {
-        if (wanted.alsoPlain() && plan.controller()) {
-            LOG.warn(
-                    "The listener {} lets in those, too, who do not encrypt and show no certificate. Once every node does, have it speak SSL, without ssl.client.auth=requested.",
-                    plan.controllers());
-        }
-        return new ControlAccess(
-                tls.accepting(wanted.alsoPlain()),
-                wanted.connects() ? tls::connecting : ControlAccess.OPEN.connecting(),
-                // Who may come unknown cannot be told from others by his certificate.
-                wanted.alsoPlain() ? ControlAccess.OPEN.peers() : KnownNodes.of(config, tls.keys()));
     }
 
     private static StartupException unusable(String listener, TlsException e) {
@@ -102,12 +100,26 @@ final class Encryption {
     }
 
     ControlAccess controllers() {
-        return controllers;
+        return controllers.access();
+    }
+
+    /** Begins to follow the keystores and truststores that are set for this broker at run time. */
+    KeystoreRotation rotation(MetadataView view, int nodeId) {
+        KeystoreRotation rotation = new KeystoreRotation(plan, rings, nodeId);
+        view.addListener(rotation);
+        return rotation;
+    }
+
+    /** When the certificate in use expires, by listener. */
+    Map<String, Instant> expiries() {
+        Map<String, Instant> expiries = new HashMap<>();
+        rings.forEach((listener, ring) -> ring.expiry().ifPresent(expiry -> expiries.put(listener, expiry)));
+        return expiries;
     }
 
     /** Looks for exchanged certificates, again and again, until the thread is interrupted. */
     Thread keepUp() {
-        return keepUp(all);
+        return keepUp(List.copyOf(rings.values()));
     }
 
     /** The same for other keys than the listeners'. */
@@ -122,5 +134,10 @@ final class Encryption {
                 Thread.currentThread().interrupt();
             }
         });
+    }
+
+    @Override
+    public void close() {
+        controllers.close();
     }
 }

@@ -23,6 +23,7 @@ public final class Node implements AutoCloseable {
 
     private final NodePlan plan;
     private final Directories directories;
+    private final Encryption encryption;
     private final @Nullable ControllerNode controller;
     private final @Nullable BrokerRole broker;
     private final LoopWatch watch;
@@ -40,6 +41,7 @@ public final class Node implements AutoCloseable {
             @Nullable BrokerRole broker) {
         this.plan = plan;
         this.directories = directories;
+        this.encryption = encryption;
         this.controller = controller;
         this.broker = broker;
         this.voters = voters;
@@ -67,9 +69,11 @@ public final class Node implements AutoCloseable {
         Directories directories = Directories.open(disk, plan, configFile);
         NativeLibraries.prepare(directories.ids().keySet());
         @Nullable ControllerNode controller = null;
+        @Nullable Encryption opened = null;
         try {
             Quorum quorum = Quorum.of(disk, plan);
             Encryption encryption = Encryption.open(config, plan, disk);
+            opened = encryption;
             if (plan.controller()) {
                 controller = ControllerRole.start(config, plan, quorum, directories, encryption, disk, fatal);
             }
@@ -90,6 +94,9 @@ public final class Node implements AutoCloseable {
         } catch (StartupException | RuntimeException e) {
             if (controller != null) {
                 controller.close();
+            }
+            if (opened != null) {
+                opened.close();
             }
             directories.close();
             throw e;
@@ -166,6 +173,7 @@ public final class Node implements AutoCloseable {
             monitoring.close();
         }
         voters.close();
+        encryption.close();
         directories.close();
         LOG.info("Node {} is shut down.", plan.nodeId());
     }

@@ -1,34 +1,19 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.BearerKeys;
-import io.odradek.controller.image.config.SecurityKeys;
+import io.odradek.controller.image.config.SaslKeys;
 import io.odradek.controller.image.config.TlsKeys;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The keys that hold for one listener: {@code listener.name.NAME.KEY}, in any letter case. Immutable. */
 final class ListenerKeys {
-    private static final String MECHANISM = "(?:plain|scram-sha-256|scram-sha-512|oauthbearer)\\.";
-
-    private static final Pattern KEY = Pattern.compile(
-            "listener\\.name\\.([^.]+)\\.(?:%s(?:sasl\\.jaas\\.config|%s)|sasl\\.enabled\\.mechanisms|(?:oauthbearer\\.)?(?:%s)|%s)"
-                    .formatted(
-                            MECHANISM,
-                            Pattern.quote(SecurityKeys.REAUTHENTICATION_MS.name()),
-                            anyOf(BearerKeys.names()),
-                            anyOf(TlsKeys.names())),
-            Pattern.CASE_INSENSITIVE);
+    private static final Pattern KEY = Pattern.compile("listener\\.name\\.[^.]+\\.(.+)");
 
     private final Map<String, String> values = new TreeMap<>();
-
-    private static String anyOf(List<String> names) {
-        return names.stream().map(Pattern::quote).collect(Collectors.joining("|"));
-    }
 
     /**
      * @param properties others among them are passed by
@@ -42,7 +27,9 @@ final class ListenerKeys {
     }
 
     static boolean isOne(String name) {
-        return KEY.matcher(name).matches();
+        Matcher key = KEY.matcher(name.toLowerCase(Locale.ROOT));
+        return key.matches()
+                && (SaslKeys.isListenerKey(key.group(1)) || TlsKeys.names().contains(key.group(1)));
     }
 
     /** The key as people write it. */

@@ -77,11 +77,6 @@ final class Listeners {
                         "listener.security.protocol.map does not say which protocol %s speaks: add %s:PLAINTEXT, or SSL, SASL_PLAINTEXT or SASL_SSL in its place."
                                 .formatted(name, name));
             }
-            if (controllerNames.contains(name) && protocol.startsWith("SASL")) {
-                throw new ConfigException(
-                        "The listener %s would speak %s, but controllers know nodes by their certificates: use SSL."
-                                .formatted(name, protocol));
-            }
             result.put(name, protocol);
         }
         return Map.copyOf(result);

@@ -1,33 +1,44 @@
 package io.odradek.broker.tls;
 
-import io.grpc.ChannelCredentials;
-import io.grpc.ServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
-import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;
-import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
-import javax.net.ssl.TrustManagerFactory;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the connections to controllers, with the keys that are on the disk now. Both ends show a
- * certificate. Thread-safe.
+ * Encrypts the connections to controllers, with the keys that are on the disk now. It is {@link Tls} for the copy of Netty
+ * inside gRPC. Thread-safe.
  */
 public final class ControlTls {
     private final TlsSettings settings;
     private final Offer offer;
+    private final SslProvider provider;
+    private final List<String> suites;
+    private final @Nullable SecureRandom random;
     private final KeyRing<Contexts> ring;
 
-    private record Contexts(SslContext accepting, SslContext connecting) {}
+    /** @param accepting null on a node that is no controller */
+    private record Contexts(@Nullable SslContext accepting, SslContext connecting) {}
 
     private ControlTls(TlsSettings settings, Disk disk) throws TlsException {
         this.settings = settings;
         this.offer = settings.offer();
+        this.random = settings.jsse().random();
+        List<String> ofBoringSsl = !settings.jsse().requireJdk() && OpenSsl.isAvailable()
+                ? offer.forBoringSsl(OpenSsl::isCipherSuiteAvailable)
+                : List.of();
+        this.provider = ofBoringSsl.isEmpty() ? SslProvider.JDK : SslProvider.OPENSSL;
+        this.suites = ofBoringSsl.isEmpty() ? offer.suites() : ofBoringSsl;
         this.ring = new KeyRing<>(settings, disk, this::contexts);
     }
 
@@ -38,19 +49,14 @@ public final class ControlTls {
         return new ControlTls(settings, disk);
     }
 
-    /**
-     * For a controller's listener.
-     *
-     * @param alsoPlain whether those are let in, too, who do not encrypt
-     */
-    public ServerCredentials accepting(boolean alsoPlain) {
-        return InternalNettyServerCredentials.create(
-                new Negotiation(() -> InternalProtocolNegotiators.serverTls(ring.current().accepting), alsoPlain));
+    /** For a connection that came in at the controller listener. */
+    public SslContext accepting() {
+        return Objects.requireNonNull(ring.current().accepting, "this node is no controller");
     }
 
-    /** For the next connection to a controller. */
-    public ChannelCredentials connecting() {
-        return NettySslContextChannelCredentials.create(ring.current().connecting);
+    /** For a connection to a controller. */
+    public SslHandler connect(ByteBufAllocator allocator, String host, int port) {
+        return ring.current().connecting.newHandler(allocator, host, port);
     }
 
     /** Which keys it uses, and whom a certificate makes of its owner. */
@@ -59,29 +65,29 @@ public final class ControlTls {
     }
 
     private Contexts contexts(Keys keys) throws IOException {
-        TrustManagerFactory trusted = keys.trusted()
-                .orElseThrow(() -> new TlsException(settings.trust().setting()
-                        + " is not set: name the file with the certificates that sign those of the nodes"));
-        SslContextBuilder connecting = SslContextBuilder.forClient().keyManager(keys.key(), keys.certificates());
-        if (settings.checksHosts()) {
-            connecting.trustManager(trusted);
-        } else {
-            connecting.trustManager(new AnyHost(trusted));
+        if (settings.asksForCertificates() && keys.trusted().isEmpty()) {
+            throw new TlsException(settings.trust().setting()
+                    + " is not set: name the file with the certificates that sign those of the nodes");
         }
-        return new Contexts(
-                common(SslContextBuilder.forServer(keys.key(), keys.certificates())
-                        .trustManager(trusted)
-                        .clientAuth(ClientAuth.REQUIRE)),
-                common(connecting));
+        SslContextBuilder connecting = SslContextBuilder.forClient();
+        if (!keys.chain().isEmpty()) {
+            connecting.keyManager(keys.privateKey(), keys.certificates());
+        }
+        configure(connecting, keys)
+                .endpointIdentificationAlgorithm(settings.checksHosts() ? "HTTPS" : null)
+                .protocols(offer.outgoingProtocols(settings.jsse().protocol()));
+        return new Contexts(settings.accepts() ? server(keys) : null, connecting.build());
     }
 
-    private SslContext common(SslContextBuilder builder) throws IOException {
-        if (offer.suites().isEmpty()) {
-            GrpcSslContexts.configure(builder);
-        } else {
-            // The JDK keeps to any choice of suites, and little is encrypted here.
-            GrpcSslContexts.configure(builder, SslProvider.JDK).ciphers(offer.suites());
-        }
-        return builder.protocols(offer.protocols()).build();
+    private SslContext server(Keys keys) throws IOException {
+        return configure(SslContextBuilder.forServer(keys.privateKey(), keys.certificates()), keys)
+                .clientAuth(ClientAuth.valueOf(settings.clientAuth().name()))
+                .protocols(offer.protocols())
+                .build();
+    }
+
+    private SslContextBuilder configure(SslContextBuilder builder, Keys keys) {
+        keys.trusted().ifPresent(builder::trustManager);
+        return GrpcSslContexts.configure(builder, provider).ciphers(suites).secureRandom(random);
     }
 }

@@ -38,14 +38,17 @@ public record KeyFile(String setting, String type, String location, String passw
         }
         try {
             ByteBuffer bytes = WholeFile.read(disk, Path.of(location), BYTES_MAX)
-                    .orElseThrow(() -> new TlsException("%s: there is no file %s".formatted(setting, location)));
+                    .orElseThrow(() -> new TlsException("%s: there is no file %s".formatted(setting, shownLocation())));
             byte[] all = new byte[bytes.remaining()];
             bytes.get(all);
             return all;
         } catch (TlsException e) {
             throw e;
         } catch (IOException | IllegalArgumentException e) {
-            throw new TlsException("%s: cannot read %s: %s".formatted(setting, location, e.getMessage()), e);
+            throw new TlsException(
+                    "%s: cannot read %s: %s"
+                            .formatted(setting, shownLocation(), oneLine(String.valueOf(e.getMessage()))),
+                    e);
         }
     }
 
@@ -55,7 +58,16 @@ public record KeyFile(String setting, String type, String location, String passw
 
     /** Where it is, to begin a sentence about what is wrong with it. */
     String where() {
-        return location.isEmpty() ? setting : setting + ": " + location;
+        return location.isEmpty() ? setting : setting + ": " + shownLocation();
+    }
+
+    private String shownLocation() {
+        return oneLine(location);
+    }
+
+    /** A location can come from kafka-configs.sh, and must not forge a log line. */
+    private static String oneLine(String text) {
+        return text.replaceAll("\\p{Cntrl}", "?");
     }
 
     /** Nothing of it is for logs. */

@@ -4,6 +4,7 @@ import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,22 +27,33 @@ public final class KeyRing<T> {
         T make(Keys keys) throws GeneralSecurityException, IOException;
     }
 
-    private final TlsSettings settings;
     private final Disk disk;
     private final Maker<T> maker;
     private final Set<String> names = ConcurrentHashMap.newKeySet();
     private volatile Loaded<T> loaded;
 
-    private record Loaded<T>(Keys keys, T made) {}
+    /** Guarded by this. They differ from the loaded ones while their stores cannot be used. */
+    private TlsSettings wanted;
+
+    /** Guarded by this. */
+    private String lastProblem = "";
+
+    private record Loaded<T>(TlsSettings settings, Keys keys, T made) {}
 
     /**
      * @throws TlsException when the keys cannot be used
      */
     KeyRing(TlsSettings settings, Disk disk, Maker<T> maker) throws TlsException {
-        this.settings = settings;
+        this.wanted = settings;
         this.disk = disk;
         this.maker = maker;
-        this.loaded = load(Keys.Files.read(settings, disk));
+        this.loaded = load(settings, Keys.Files.read(settings, disk));
+        rememberOwnName();
+        // It still serves clients that do not mind; a node that did not start would serve none.
+        loaded.keys
+                .invalidAt(Instant.now())
+                .ifPresent(why ->
+                        LOG.warn("Clients will reject {}: {}.", settings.keys().where(), why));
     }
 
     T current() {
@@ -70,36 +82,81 @@ public final class KeyRing<T> {
     }
 
     private String user(String subject) throws TlsException {
-        return settings.rules()
+        return loaded.settings
+                .rules()
                 .apply(subject)
                 .orElseThrow(
                         () -> new TlsException("no rule of ssl.principal.mapping.rules fits the certificate of '%s'"
                                 .formatted(ConfigKey.shown(subject))));
     }
 
-    /** Takes up files that were exchanged; what cannot be used changes nothing. Blocks. */
-    public void refresh() {
+    /** When the certificate in use, or one of its chain, expires; empty without a keystore. */
+    public Optional<Instant> expiry() {
+        return loaded.keys.expiry();
+    }
+
+    /** Reloads changed files. If they cannot be used, the current keys stay in use. Blocks. */
+    public synchronized void refresh() {
         try {
-            Keys.Files files = Keys.Files.read(settings, disk);
-            if (!files.equals(loaded.keys.files())) {
-                loaded = load(files);
-                LOG.info("New connections use the new {}.", settings.keys().where());
+            Keys.Files files = Keys.Files.read(wanted, disk);
+            if (!files.equals(loaded.keys.files()) || !wanted.hasStoresOf(loaded.settings)) {
+                loaded = replacement(wanted, files);
+                rememberOwnName();
+                LOG.info("New connections use the new {}.", wanted.keys().where());
             }
+            lastProblem = "";
         } catch (TlsException e) {
-            LOG.warn("The keys of before stay in use: {}", e.getMessage());
+            String problem = String.valueOf(e.getMessage());
+            if (!problem.equals(lastProblem)) {
+                lastProblem = problem;
+                LOG.warn("Failed to reload the keystore; keeping the current certificate: {}", problem);
+            }
         }
     }
 
-    private Loaded<T> load(Keys.Files files) throws TlsException {
+    /** Switches to the keystore and truststore of {@code settings}, as soon as they can be used. Blocks. */
+    public synchronized void use(TlsSettings settings) {
+        wanted = settings;
+        refresh();
+    }
+
+    /**
+     * Checks that the keystore and truststore of {@code settings} could replace the current ones. Blocks.
+     *
+     * @throws TlsException if not
+     */
+    public void validate(TlsSettings settings, RotationRules rules) throws TlsException {
+        Keys next = replacement(settings, Keys.Files.read(settings, disk)).keys;
+        rules.check(loaded.keys, next, settings, Instant.now());
+    }
+
+    private Loaded<T> replacement(TlsSettings settings, Keys.Files files) throws TlsException {
+        Loaded<T> next = load(settings, files);
+        Optional<String> invalid = next.keys.invalidAt(Instant.now());
+        // An unchanged certificate must not block a new truststore, even if it has expired.
+        if (invalid.isPresent() && !next.keys.chain().equals(loaded.keys.chain())) {
+            throw new TlsException(
+                    "%s cannot be used: %s".formatted(settings.keys().where(), invalid.get()));
+        }
+        return next;
+    }
+
+    private Loaded<T> load(TlsSettings settings, Keys.Files files) throws TlsException {
         Keys keys = Keys.of(files, settings);
         try {
-            Loaded<T> made = new Loaded<>(keys, maker.make(keys));
-            if (settings.asksForCertificates()) {
-                names.add(user(keys.chain().getFirst().getSubjectX500Principal().getName(X500Principal.RFC2253)));
-            }
-            return made;
+            return new Loaded<>(settings, keys, maker.make(keys));
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw Keys.unusable(settings.keys(), e);
+        }
+    }
+
+    private void rememberOwnName() {
+        Loaded<T> now = loaded;
+        if (now.settings.asksForCertificates()) {
+            now.settings
+                    .rules()
+                    .apply(now.keys.chain().getFirst().getSubjectX500Principal().getName(X500Principal.RFC2253))
+                    .ifPresent(names::add);
         }
     }
 }

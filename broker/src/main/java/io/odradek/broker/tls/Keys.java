@@ -7,37 +7,37 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's own key, and whom it trusts, as they were on the disk. Immutable.
  *
  * @param files their bytes, to tell others from them
+ * @param key null, with an empty chain, where the node needs no keystore and has none
  * @param chain of certificates, the node's own first
  * @param trusted empty where nobody is named
  */
-record Keys(Files files, PrivateKey key, List<X509Certificate> chain, Optional<TrustManagerFactory> trusted) {
-    private static final Logger LOG = LoggerFactory.getLogger(Keys.class);
+record Keys(Files files, @Nullable PrivateKey key, List<X509Certificate> chain, Optional<TrustManagerFactory> trusted) {
 
     record Files(ByteString own, ByteString trusted) {
         static Files read(TlsSettings settings, Disk disk) throws TlsException {
-            if (!settings.keys().isGiven()) {
+            if (!settings.keys().isGiven() && settings.needsKeystore()) {
                 throw new TlsException(
                         settings.keys().setting() + " is not set: name the file with this node's key and certificate");
             }
-            return new Files(
-                    ByteString.copyFrom(settings.keys().read(disk)),
-                    ByteString.copyFrom(
-                            settings.trust().isGiven() ? settings.trust().read(disk) : new byte[0]));
+            return new Files(bytes(settings.keys(), disk), bytes(settings.trust(), disk));
+        }
+
+        private static ByteString bytes(KeyFile file, Disk disk) throws TlsException {
+            return file.isGiven() ? ByteString.copyFrom(file.read(disk)) : ByteString.EMPTY;
         }
     }
 
@@ -46,9 +46,15 @@ record Keys(Files files, PrivateKey key, List<X509Certificate> chain, Optional<T
      */
     static Keys of(Files files, TlsSettings settings) throws TlsException {
         Optional<TrustManagerFactory> trusted = settings.trust().isGiven()
-                ? Optional.of(trustManagers(settings.trust(), files.trusted.toByteArray()))
+                ? Optional.of(trustManagers(
+                        settings.trust(),
+                        files.trusted.toByteArray(),
+                        settings.jsse().trustAlgorithm()))
                 : Optional.empty();
         KeyFile file = settings.keys();
+        if (!file.isGiven()) {
+            return new Keys(files, null, List.of(), trusted);
+        }
         try {
             Keys keys = file.isPem()
                     ? new Keys(
@@ -57,11 +63,16 @@ record Keys(Files files, PrivateKey key, List<X509Certificate> chain, Optional<T
                             Pem.certificates(files.own.toByteArray()),
                             trusted)
                     : ofStore(files, settings, trusted);
-            keys.warnIfExpired(file);
+            KeyPairs.requireMatch(keys.privateKey(), keys.chain.getFirst());
             return keys;
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw unusable(file, e);
         }
+    }
+
+    /** Only where there is a keystore. */
+    PrivateKey privateKey() {
+        return Objects.requireNonNull(key, "no keystore");
     }
 
     private static Keys ofStore(Files files, TlsSettings settings, Optional<TrustManagerFactory> trusted)
@@ -86,21 +97,27 @@ record Keys(Files files, PrivateKey key, List<X509Certificate> chain, Optional<T
                 e);
     }
 
-    /** It serves whoever does not mind: a node that did not start would serve nobody. */
-    private void warnIfExpired(KeyFile file) {
-        X509Certificate own = chain.getFirst();
-        try {
-            own.checkValidity();
-        } catch (CertificateExpiredException | CertificateNotYetValidException e) {
-            LOG.warn(
-                    "{} is valid from {} to {}: clients refuse it now.",
-                    file.where(),
-                    own.getNotBefore().toInstant(),
-                    own.getNotAfter().toInstant());
+    /** Why the node's own certificate is not valid at {@code now}; empty if it is. */
+    Optional<String> invalidAt(Instant now) {
+        if (chain.isEmpty()) {
+            return Optional.empty();
         }
+        Instant from = chain.getFirst().getNotBefore().toInstant();
+        Instant until = chain.getFirst().getNotAfter().toInstant();
+        if (now.isAfter(until)) {
+            return Optional.of("its certificate expired at " + until);
+        }
+        return now.isBefore(from) ? Optional.of("its certificate is not valid before " + from) : Optional.empty();
     }
 
-    private static TrustManagerFactory trustManagers(KeyFile file, byte[] bytes) throws TlsException {
+    /** When the first certificate of the chain expires. */
+    Optional<Instant> expiry() {
+        return chain.stream()
+                .map(certificate -> certificate.getNotAfter().toInstant())
+                .min(Instant::compareTo);
+    }
+
+    private static TrustManagerFactory trustManagers(KeyFile file, byte[] bytes, String algorithm) throws TlsException {
         try {
             KeyStore store;
             if (file.isPem()) {
@@ -116,7 +133,7 @@ record Keys(Files files, PrivateKey key, List<X509Certificate> chain, Optional<T
             if (store.size() == 0) {
                 throw new TlsException("there is no certificate in it");
             }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(algorithm);
             factory.init(store);
             return factory;
         } catch (GeneralSecurityException | IOException e) {
@@ -141,6 +158,6 @@ record Keys(Files files, PrivateKey key, List<X509Certificate> chain, Optional<T
     /** Nothing of it is for logs. */
     @Override
     public String toString() {
-        return "Keys[" + chain.getFirst().getSubjectX500Principal() + "]";
+        return "Keys[" + (chain.isEmpty() ? "" : chain.getFirst().getSubjectX500Principal()) + "]";
     }
 }

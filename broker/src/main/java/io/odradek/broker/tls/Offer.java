@@ -1,25 +1,21 @@
 package io.odradek.broker.tls;
 
 import io.odradek.controller.image.config.ConfigKey;
-import java.security.GeneralSecurityException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a handshake may agree on, by {@code ssl.enabled.protocols} and {@code ssl.cipher.suites}.
+ * What a handshake may agree on, by {@code ssl.enabled.protocols}, {@code ssl.cipher.suites} and the JDK's policy.
  *
  * @param protocols never none, and each has one of the suites
- * @param suites the preferred one first; none: the defaults of whoever encrypts
+ * @param suites never none; the preferred one first
+ * @param explicit whether {@code ssl.cipher.suites} names the suites, so that none may be dropped
  */
-record Offer(List<String> protocols, List<String> suites) {
+record Offer(List<String> protocols, List<String> suites, boolean explicit, JdkPolicy policy) {
     private static final Logger LOG = LoggerFactory.getLogger(Offer.class);
 
     private static final String TLS_1_3 = "TLSv1.3";
@@ -34,36 +30,49 @@ record Offer(List<String> protocols, List<String> suites) {
      *
      * @throws TlsException when nothing is left
      */
-    static Offer of(List<String> protocols, List<String> suites) throws TlsException {
-        List<String> safe = SAFE_PROTOCOLS.stream()
-                .filter(version -> protocols.stream().anyMatch(version::equalsIgnoreCase))
+    static Offer of(List<String> protocols, List<String> suites, JdkPolicy policy) throws TlsException {
+        List<String> named = SAFE_PROTOCOLS.stream()
+                .filter(version -> protocols.isEmpty() || protocols.stream().anyMatch(version::equalsIgnoreCase))
                 .toList();
-        if (safe.isEmpty()) {
+        if (named.isEmpty()) {
             throw new TlsException("ssl.enabled.protocols has neither TLSv1.3 nor TLSv1.2");
         }
-        if (suites.isEmpty()) {
-            return new Offer(safe, suites);
+        List<String> safe = named.stream().filter(policy.protocols()::contains).toList();
+        if (safe.isEmpty()) {
+            throw new TlsException("jdk.tls.disabledAlgorithms disables %s, and ssl.enabled.protocols has no other"
+                    .formatted(String.join(" and ", named)));
         }
-        List<String> usable = known(suites).stream()
+        List<String> wanted = suites.isEmpty()
+                ? policy.defaultSuites().stream()
+                        // RSA key transport has no forward secrecy.
+                        .filter(suite -> !suite.startsWith("TLS_RSA_"))
+                        .toList()
+                : known(suites, policy.supportedSuites());
+        List<String> usable = wanted.stream()
                 .filter(suite -> safe.stream().anyMatch(version -> belongs(suite, version)))
                 .toList();
         if (usable.isEmpty()) {
-            throw new TlsException(
-                    "ssl.cipher.suites has none for %s of ssl.enabled.protocols".formatted(safe.getFirst()));
+            throw new TlsException("%s none for %s of ssl.enabled.protocols"
+                    .formatted(
+                            suites.isEmpty()
+                                    ? "of the cipher suites, jdk.tls.disabledAlgorithms leaves"
+                                    : "ssl.cipher.suites has",
+                            safe.getFirst()));
         }
         return new Offer(
                 safe.stream()
                         .filter(version -> usable.stream().anyMatch(suite -> belongs(suite, version)))
                         .toList(),
-                usable);
+                usable,
+                !suites.isEmpty(),
+                policy);
     }
 
     private static boolean belongs(String suite, String version) {
         return SUITES_OF_TLS_1_3.contains(suite) == version.equals(TLS_1_3);
     }
 
-    private static List<String> known(List<String> named) throws TlsException {
-        List<String> supported = suitesOfTheJdk();
+    private static List<String> known(List<String> named, List<String> supported) throws TlsException {
         List<String> known = named.stream()
                 .map(Offer::standard)
                 .filter(supported::contains)
@@ -87,29 +96,28 @@ record Offer(List<String> protocols, List<String> suites) {
         return suite.toUpperCase(Locale.ROOT);
     }
 
-    /** Without those that {@code jdk.tls.disabledAlgorithms} forbids. */
-    private static List<String> suitesOfTheJdk() throws TlsException {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], new TrustManager[0], null);
-            return Arrays.stream(context.getSupportedSSLParameters().getCipherSuites())
-                    // A signal, which encrypts nothing.
-                    .filter(suite -> !suite.endsWith("_SCSV"))
-                    .toList();
-        } catch (GeneralSecurityException e) {
-            throw new TlsException("the JDK has no TLS: " + TlsException.reason(e), e);
-        }
+    /** The protocols of outgoing connections, which {@code ssl.protocol=TLSv1.2} limits to that version. */
+    List<String> outgoingProtocols(String contextProtocol) {
+        return !contextProtocol.equals(TLS_1_3) && protocols.contains(contextProtocol)
+                ? List.of(contextProtocol)
+                : protocols;
     }
 
     /**
-     * Whether BoringSSL would agree on exactly these. It has fewer suites for TLS 1.2 than the JDK, and for TLS 1.3
-     * always accepts all three.
+     * The suites to configure BoringSSL with; none if it would accept more than this offer, or lacks a suite that is
+     * needed. It has fewer suites for TLS 1.2 than the JDK, and for TLS 1.3 always accepts all three.
      *
      * @param has whether it knows a suite of TLS 1.2
      */
-    boolean fitsBoringSsl(Predicate<String> has) {
-        return suites.isEmpty()
-                || ((!protocols.contains(TLS_1_3) || suites.containsAll(SUITES_OF_TLS_1_3))
-                        && suites.stream().allMatch(suite -> belongs(suite, TLS_1_3) || has.test(suite)));
+    List<String> forBoringSsl(Predicate<String> has) {
+        List<String> available = suites.stream()
+                .filter(suite -> belongs(suite, TLS_1_3) || has.test(suite))
+                .toList();
+        boolean fits = policy.holdsUnderBoringSsl()
+                && (!explicit || available.equals(suites))
+                && (!protocols.contains(TLS_1_3) || available.containsAll(SUITES_OF_TLS_1_3))
+                && protocols.stream()
+                        .allMatch(version -> available.stream().anyMatch(suite -> belongs(suite, version)));
+        return fits ? available : List.of();
     }
 }

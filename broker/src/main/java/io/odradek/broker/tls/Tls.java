@@ -9,7 +9,9 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
-import javax.net.ssl.SSLParameters;
+import java.security.SecureRandom;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts the connections of one listener, and those to others' of the same name, with the keys that
@@ -25,6 +27,8 @@ public final class Tls {
     private final TlsSettings settings;
     private final Offer offer;
     private final SslProvider provider;
+    private final List<String> suites;
+    private final @Nullable SecureRandom random;
     private final KeyRing<Contexts> ring;
 
     private record Contexts(SslContext accepting, SslContext connecting) {}
@@ -32,9 +36,12 @@ public final class Tls {
     private Tls(TlsSettings settings, Disk disk) throws TlsException {
         this.settings = settings;
         this.offer = settings.offer();
-        this.provider = OpenSsl.isAvailable() && offer.fitsBoringSsl(OpenSsl::isCipherSuiteAvailable)
-                ? SslProvider.OPENSSL
-                : SslProvider.JDK;
+        this.random = settings.jsse().random();
+        List<String> ofBoringSsl = !settings.jsse().requireJdk() && OpenSsl.isAvailable()
+                ? offer.forBoringSsl(OpenSsl::isCipherSuiteAvailable)
+                : List.of();
+        this.provider = ofBoringSsl.isEmpty() ? SslProvider.JDK : SslProvider.OPENSSL;
+        this.suites = ofBoringSsl.isEmpty() ? offer.suites() : ofBoringSsl;
         this.ring = new KeyRing<>(settings, disk, this::contexts);
     }
 
@@ -54,13 +61,7 @@ public final class Tls {
 
     /** For a connection to another broker. */
     public SslHandler connect(ByteBufAllocator allocator, String host, int port) {
-        SslHandler handler = ring.current().connecting.newHandler(allocator, host, port);
-        if (settings.checksHosts()) {
-            SSLParameters parameters = handler.engine().getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            handler.engine().setSSLParameters(parameters);
-        }
-        return handler;
+        return ring.current().connecting.newHandler(allocator, host, port);
     }
 
     /** Which keys it uses, and whom a certificate makes of its owner. */
@@ -79,22 +80,27 @@ public final class Tls {
     }
 
     private Contexts contexts(Keys keys) throws IOException {
-        SslContextBuilder accepting = SslContextBuilder.forServer(keys.key(), keys.certificates());
-        SslContextBuilder connecting = SslContextBuilder.forClient().keyManager(keys.key(), keys.certificates());
+        SslContextBuilder accepting = SslContextBuilder.forServer(keys.privateKey(), keys.certificates())
+                .clientAuth(settings.clientAuth())
+                .protocols(offer.protocols());
+        SslContextBuilder connecting = SslContextBuilder.forClient()
+                .keyManager(keys.privateKey(), keys.certificates())
+                // Netty verifies host names unless it is told not to.
+                .endpointIdentificationAlgorithm(settings.checksHosts() ? "HTTPS" : null)
+                .protocols(offer.outgoingProtocols(settings.jsse().protocol()));
         keys.trusted().ifPresent(trusted -> {
             accepting.trustManager(trusted);
             connecting.trustManager(trusted);
         });
-        return new Contexts(
-                common(accepting.clientAuth(settings.clientAuth())).build(),
-                common(connecting).build());
+        return new Contexts(build(accepting), build(connecting));
     }
 
-    private SslContextBuilder common(SslContextBuilder builder) {
+    private SslContext build(SslContextBuilder builder) throws IOException {
         return builder.sslProvider(provider)
                 // No other thread would do the handshake's work.
                 .option(OpenSslContextOption.USE_TASKS, false)
-                .protocols(offer.protocols())
-                .ciphers(offer.suites().isEmpty() ? null : offer.suites());
+                .secureRandom(random)
+                .ciphers(suites)
+                .build();
     }
 }

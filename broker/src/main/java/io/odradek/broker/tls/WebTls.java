@@ -6,10 +6,12 @@ import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.KeyStoreBuilderParameters;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 
 /** Encrypts a port that the JDK serves, with the node's key that is on the disk now. Thread-safe. */
 public final class WebTls extends HttpsConfigurator {
@@ -18,8 +20,8 @@ public final class WebTls extends HttpsConfigurator {
     private final Offer offer;
     private final KeyRing<KeyStore> ring;
 
-    private WebTls(Offer offer, KeyRing<KeyStore> ring) throws GeneralSecurityException {
-        super(context(ring));
+    private WebTls(Offer offer, KeyRing<KeyStore> ring, @Nullable SecureRandom random) throws GeneralSecurityException {
+        super(context(ring, random));
         this.offer = offer;
         this.ring = ring;
     }
@@ -29,7 +31,10 @@ public final class WebTls extends HttpsConfigurator {
      */
     public static WebTls open(TlsSettings settings, Disk disk) throws TlsException {
         try {
-            return new WebTls(settings.offer(), new KeyRing<>(settings, disk, WebTls::store));
+            return new WebTls(
+                    settings.offer(),
+                    new KeyRing<>(settings, disk, WebTls::store),
+                    settings.jsse().random());
         } catch (GeneralSecurityException e) {
             throw Keys.unusable(settings.keys(), e);
         }
@@ -44,9 +49,7 @@ public final class WebTls extends HttpsConfigurator {
     public void configure(HttpsParameters connection) {
         SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
         parameters.setProtocols(offer.protocols().toArray(String[]::new));
-        if (!offer.suites().isEmpty()) {
-            parameters.setCipherSuites(offer.suites().toArray(String[]::new));
-        }
+        parameters.setCipherSuites(offer.suites().toArray(String[]::new));
         connection.setSSLParameters(parameters);
     }
 
@@ -54,12 +57,13 @@ public final class WebTls extends HttpsConfigurator {
         // PKCS12 would derive a key from the password for every handshake.
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        store.setKeyEntry("own", keys.key(), NO_PASSWORD, keys.certificates());
+        store.setKeyEntry("own", keys.privateKey(), NO_PASSWORD, keys.certificates());
         return store;
     }
 
     /** The JDK's server keeps its first context, so that one asks the ring at every handshake. */
-    private static SSLContext context(KeyRing<KeyStore> ring) throws GeneralSecurityException {
+    private static SSLContext context(KeyRing<KeyStore> ring, @Nullable SecureRandom random)
+            throws GeneralSecurityException {
         KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
         managers.init(new KeyStoreBuilderParameters(new KeyStore.Builder() {
             @Override
@@ -73,7 +77,7 @@ public final class WebTls extends HttpsConfigurator {
             }
         }));
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(managers.getKeyManagers(), null, null);
+        context.init(managers.getKeyManagers(), null, random);
         return context;
     }
 }

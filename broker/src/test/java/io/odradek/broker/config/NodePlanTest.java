@@ -105,7 +105,6 @@ final class NodePlanTest {
                 "OUT://:9092,CONTROLLER://:9093",
                 "listener.security.protocol.map",
                 "CONTROLLER:PLAINTEXT");
-        refuses("use SSL", "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_SSL");
         refuses("does not exist", "listener.security.protocol.map", "PLAINTEXT:TLS,CONTROLLER:PLAINTEXT");
         refuses("which is not among", "inter.broker.listener.name", "INSIDE");
     }
@@ -122,8 +121,8 @@ final class NodePlanTest {
     void aBrokerOnlyNodeTakesTheControllersProtocolFromTheMap() {
         String[] brokerOnly = {"process.roles", "broker", "node.id", "2", "listeners", "PLAINTEXT://h:1", MAP, ""};
         assertEquals("PLAINTEXT", plan(combinedWith(brokerOnly)).protocols().get("CONTROLLER"));
-        brokerOnly[7] = "PLAINTEXT:PLAINTEXT, controller : ssl";
-        assertEquals("SSL", plan(combinedWith(brokerOnly)).protocols().get("CONTROLLER"));
+        brokerOnly[7] = "PLAINTEXT:PLAINTEXT, controller : sasl_ssl";
+        assertEquals("SASL_SSL", plan(combinedWith(brokerOnly)).protocols().get("CONTROLLER"));
         brokerOnly[7] = "PLAINTEXT:PLAINTEXT";
         refuses("which protocol CONTROLLER speaks", brokerOnly);
         brokerOnly[7] = "PLAINTEXT:PLAINTEXT,CONTROLLER:TLS";

@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,8 @@ final class KeyRingTest {
                 List.of("TLSv1.3"),
                 List.of(),
                 PrincipalRules.parse(RULES),
+                true,
+                JsseOptions.DEFAULT,
                 true);
     }
 
@@ -69,6 +73,38 @@ final class KeyRingTest {
         assertTrue(ring.isOwn("other"));
         assertTrue(ring.isOwn("node-1"), "nodes that have not exchanged theirs yet are known");
         assertFalse(ring.isOwn("node-2"));
+    }
+
+    @Test
+    void aReloadKeepsTheCertificateWhenTheNewOneIsExpiredOrOfAnotherKey() throws Exception {
+        var ring = ring();
+        String key = PemTest.text("host-1.pem").split("(?=-----BEGIN CERT)", -1)[0];
+        String otherCertificate = PemTest.text("host-2.pem").split("(?=-----BEGIN CERT)", -1)[1];
+        String rsaCertificate =
+                PemTest.text("other.pem").replaceAll("(?s)-----BEGIN PRIVATE.*END PRIVATE KEY-----", "");
+        for (String unusable :
+                List.of(PemTest.text("host-1-expired.pem"), key + otherCertificate, key + rsaCertificate)) {
+            Files.writeString(file, unusable);
+            ring.refresh();
+            assertEquals("CN=node-1,O=Odradek", ring.current());
+        }
+        assertFalse(ring.isOwn("host-2"));
+        var failure = assertThrows(TlsException.class, this::ring);
+        assertTrue(String.valueOf(failure.getMessage()).contains("does not match its certificate"), failure::toString);
+        Files.writeString(file, PemTest.text("host-1.pem"));
+        ring.refresh();
+        assertEquals(Optional.of(Instant.parse("2120-01-01T00:00:00Z")), ring.expiry());
+    }
+
+    @Test
+    void anExpiredCertificateDoesNotBlockANewTruststore() throws Exception {
+        Files.writeString(file, PemTest.text("host-1-expired.pem"));
+        Path trusted = Files.writeString(file.resolveSibling("trusted.pem"), PemTest.text("ca.pem"));
+        var ring = new KeyRing<>(
+                settings(trusted), new NioDisk(), keys -> keys.files().trusted().toStringUtf8());
+        Files.writeString(trusted, PemTest.text("other.pem"));
+        ring.refresh();
+        assertEquals(PemTest.text("other.pem"), ring.current());
     }
 
     @ParameterizedTest

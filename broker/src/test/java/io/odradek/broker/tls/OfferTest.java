@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,29 +17,54 @@ final class OfferTest {
     private static final String OF_1_3 = "TLS_AES_256_GCM_SHA384";
     private static final String OF_1_2 = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";
 
+    private static Offer offer(List<String> protocols, String... suites) throws TlsException {
+        return Offer.of(protocols, List.of(suites), JdkPolicy.ofThisJvm());
+    }
+
+    /** The default offer of a JDK that also disables {@code entry}, and so lacks the protocols and suites that match. */
+    private static Offer disabling(String entry) throws TlsException {
+        JdkPolicy stock = JdkPolicy.ofThisJvm();
+        UnaryOperator<List<String>> rest =
+                names -> names.stream().filter(name -> !name.contains(entry)).toList();
+        return Offer.of(
+                BOTH,
+                List.of(),
+                new JdkPolicy(
+                        rest.apply(stock.protocols()),
+                        rest.apply(stock.supportedSuites()),
+                        rest.apply(stock.defaultSuites()),
+                        JdkPolicy.entries(String.join(", ", stock.disabled()) + ",  " + entry)));
+    }
+
+    private static void assertOffer(List<String> protocols, List<String> suites, Offer offer) {
+        assertEquals(protocols, offer.protocols());
+        assertEquals(suites, offer.suites());
+    }
+
     private static String refusal(List<String> protocols, String... suites) {
-        return String.valueOf(assertThrows(TlsException.class, () -> Offer.of(protocols, List.of(suites)))
-                .getMessage());
+        return String.valueOf(
+                assertThrows(TlsException.class, () -> offer(protocols, suites)).getMessage());
     }
 
     @Test
     void olderVersionsArePassedOver() throws TlsException {
-        assertEquals(new Offer(List.of("TLSv1.2"), List.of()), Offer.of(List.of("TLSv1", "tlsv1.2"), List.of()));
+        assertEquals(List.of("TLSv1.2"), offer(List.of("TLSv1", "tlsv1.2")).protocols());
+        assertEquals(BOTH, offer(List.of()).protocols());
         assertEquals("ssl.enabled.protocols has neither TLSv1.3 nor TLSv1.2", refusal(List.of("TLSv1.1")));
     }
 
     @Test
     void suitesKeepTheirOrderInAnyLetterCaseWithoutTheUnsafe() throws TlsException {
-        assertEquals(
-                new Offer(BOTH, List.of(OF_1_2, OF_1_3)),
-                Offer.of(BOTH, List.of("TLS_RSA_WITH_NULL_SHA256", OF_1_2, "tls_aes_256_gcm_sha384", OF_1_3)));
+        assertOffer(
+                BOTH,
+                List.of(OF_1_2, OF_1_3),
+                offer(BOTH, "TLS_RSA_WITH_NULL_SHA256", OF_1_2, "tls_aes_256_gcm_sha384", OF_1_3));
     }
 
     @Test
     void versionsAndSuitesNarrowEachOther() throws TlsException {
-        assertEquals(new Offer(List.of("TLSv1.2"), List.of(OF_1_2)), Offer.of(BOTH, List.of(OF_1_2)));
-        assertEquals(
-                new Offer(List.of("TLSv1.3"), List.of(OF_1_3)), Offer.of(List.of("TLSv1.3"), List.of(OF_1_2, OF_1_3)));
+        assertOffer(List.of("TLSv1.2"), List.of(OF_1_2), offer(BOTH, OF_1_2));
+        assertOffer(List.of("TLSv1.3"), List.of(OF_1_3), offer(List.of("TLSv1.3"), OF_1_2, OF_1_3));
         assertEquals(
                 "ssl.cipher.suites has none for TLSv1.3 of ssl.enabled.protocols", refusal(List.of("TLSv1.3"), OF_1_2));
     }
@@ -57,11 +84,48 @@ final class OfferTest {
 
     @Test
     void boringSslIsTakenOnlyWhereItWouldAllowNoMoreAndNoLess() throws TlsException {
-        var all = List.of("TLS_AES_128_GCM_SHA256", OF_1_3, "TLS_CHACHA20_POLY1305_SHA256", OF_1_2);
-        assertTrue(Offer.of(BOTH, List.of()).fitsBoringSsl(_ -> false));
-        assertTrue(Offer.of(BOTH, all).fitsBoringSsl(OF_1_2::equals));
-        assertTrue(Offer.of(BOTH, List.of(OF_1_2)).fitsBoringSsl(OF_1_2::equals));
-        assertFalse(Offer.of(BOTH, all).fitsBoringSsl(_ -> false));
-        assertFalse(Offer.of(BOTH, List.of(OF_1_3, OF_1_2)).fitsBoringSsl(_ -> true));
+        String[] all = {"TLS_AES_128_GCM_SHA256", OF_1_3, "TLS_CHACHA20_POLY1305_SHA256", OF_1_2};
+        assertEquals(Set.of(all), Set.copyOf(offer(BOTH).forBoringSsl(OF_1_2::equals)));
+        assertEquals(List.of(all), offer(BOTH, all).forBoringSsl(OF_1_2::equals));
+        assertEquals(List.of(OF_1_2), offer(BOTH, OF_1_2).forBoringSsl(OF_1_2::equals));
+        assertEquals(List.of(), offer(BOTH, all).forBoringSsl(_ -> false));
+        assertEquals(List.of(), offer(BOTH, OF_1_3, OF_1_2).forBoringSsl(_ -> true));
+    }
+
+    @Test
+    void rsaKeyTransportIsNoDefaultEvenWhereTheJdkAllowsIt() throws TlsException {
+        List<String> suites = List.of("TLS_RSA_WITH_AES_128_GCM_SHA256", OF_1_2);
+        var permissive = new JdkPolicy(BOTH, suites, suites, List.of());
+        assertEquals(List.of(OF_1_2), Offer.of(BOTH, List.of(), permissive).suites());
+        assertEquals(suites, Offer.of(BOTH, suites, permissive).suites());
+    }
+
+    @Test
+    void disabledProtocolsAndSuitesAreWithheldFromBoringSsl() throws TlsException {
+        assertEquals(List.of("TLSv1.3"), disabling("TLSv1.2").protocols());
+        List<String> suites = disabling(OF_1_2).forBoringSsl(_ -> true);
+        assertTrue(suites.contains(OF_1_3));
+        assertFalse(suites.contains(OF_1_2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                OF_1_3,
+                "x25519",
+                "secp256r1",
+                "RSA keySize < 2048",
+                "EC keySize < 384",
+                "SHA1",
+                "rsa_pkcs1_sha256"
+            })
+    void theJdkTakesOverWhereBoringSslCannotHonourADisabledAlgorithm(String entry) throws TlsException {
+        assertEquals(List.of(), disabling(entry).forBoringSsl(_ -> true));
+    }
+
+    @Test
+    void sslProtocolLimitsOutgoingConnections() throws TlsException {
+        assertEquals(List.of("TLSv1.2"), offer(BOTH).outgoingProtocols("TLSv1.2"));
+        assertEquals(BOTH, offer(BOTH).outgoingProtocols("TLSv1.3"));
     }
 }

@@ -4,28 +4,39 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
-import java.util.Optional;
+import io.odradek.controller.image.AccessImage.ScramCredential;
+import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.controller.image.ClusterImage;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLSession;
 
 /**
- * How nodes and controllers reach each other, and know who is who.
+ * How nodes and controllers reach each other. Credentials that authenticate peers give each connection a {@link
+ * io.odradek.wire.runtime.ControlPeer}.
  *
- * @param accepting at a controller's listener
+ * @param accepting at a controller's listener; called once, when the metadata log is open
  * @param connecting for the next connection to a controller
  */
-public record ControlAccess(ServerCredentials accepting, Supplier<ChannelCredentials> connecting, Peers peers) {
+public record ControlAccess(Function<Facts, ServerCredentials> accepting, Supplier<ChannelCredentials> connecting) {
 
     /** Nothing is encrypted, and everybody believed. */
-    public static final ControlAccess OPEN = new ControlAccess(
-            InsecureServerCredentials.create(), InsecureChannelCredentials::create, (_, _) -> Optional.empty());
+    public static final ControlAccess OPEN =
+            new ControlAccess(_ -> InsecureServerCredentials.create(), InsecureChannelCredentials::create);
 
-    /** Knows nodes by their certificates. */
-    public interface Peers {
-        /** Some node, whichever. */
-        int ANY = -1;
-
-        /** Why who showed a certificate is not {@code node}; empty when he is. */
-        Optional<String> flaw(SSLSession session, int node);
-    }
+    /**
+     * What the listener needs to know from its controller, on any thread.
+     *
+     * @param committed what this node knows to be committed
+     * @param leaderId the node that leads the quorum, -1 while none is known
+     * @param securityLegacy whether the cluster is known to be at {@code security.version} 0
+     * @param initialUsers those of {@code kafka-storage.sh format --add-scram}
+     */
+    public record Facts(
+            Supplier<ClusterImage> committed,
+            IntSupplier leaderId,
+            BooleanSupplier securityLegacy,
+            Map<ScramUser, ScramCredential> initialUsers) {}
 }

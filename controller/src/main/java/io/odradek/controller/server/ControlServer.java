@@ -1,6 +1,7 @@
 package io.odradek.controller.server;
 
 import io.grpc.Server;
+import io.grpc.ServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -38,9 +39,9 @@ public final class ControlServer {
             EventLoopGroup loops,
             GrpcRaftTransport transport,
             ControlServiceGrpc.AsyncService control,
-            ControlAccess access)
+            ServerCredentials credentials)
             throws IOException {
-        Server server = NettyServerBuilder.forAddress(listen, access.accepting())
+        Server server = NettyServerBuilder.forAddress(listen, credentials)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
                 .channelType(NioServerSocketChannel.class)
@@ -53,7 +54,7 @@ public final class ControlServer {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(10, TimeUnit.SECONDS)
                 .keepAliveTimeout(3, TimeUnit.SECONDS)
-                .intercept(Caller.onlyNodes(access.peers()))
+                .intercept(Caller.onlyNodes())
                 .addService(new RaftDelivery(clusterId, nodeId, transport))
                 .addService(ControlServiceGrpc.bindService(control))
                 .build();

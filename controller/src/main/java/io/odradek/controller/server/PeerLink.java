@@ -165,16 +165,19 @@ final class PeerLink {
         turn++;
         transport.disconnected(peer, processGone(attempt.connected, status));
         if (!closed) {
-            boolean refused = status.getCode() == Status.Code.FAILED_PRECONDITION;
-            shard.schedule(this::connect, refused ? REFUSED_NANOS : backoffNanos);
+            shard.schedule(this::connect, isRefusal(status) ? REFUSED_NANOS : backoffNanos);
             backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
         }
+    }
+
+    private static boolean isRefusal(Status status) {
+        return status.getCode() == Status.Code.FAILED_PRECONDITION || status.getCode() == Status.Code.UNAUTHENTICATED;
     }
 
     private void log(Attempt attempt, Status status) {
         String whom = peer < 0 ? "bootstrap server" : "controller " + peer;
         String why = ControlTarget.why(status);
-        if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
+        if (isRefusal(status)) {
             if (!why.equals(lastComplaint) && peer >= 0) {
                 lastComplaint = why;
                 LOG.warn("The {} at {} refuses to talk: {}", whom, attempt.address, why);

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.odradek.wire.control.raft.DeliverAck;
 import io.odradek.wire.control.raft.RaftEnvelope;
 import io.odradek.wire.control.raft.RaftServiceGrpc;
+import io.odradek.wire.runtime.ControlPeer;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ final class RaftDelivery extends RaftServiceGrpc.RaftServiceImplBase {
             private boolean refused;
 
             // Whom the caller has shown to be.
-            private int known = ControlAccess.Peers.ANY;
+            private int known = ControlPeer.ANY_NODE;
 
             @Override
             public void onNext(RaftEnvelope envelope) {

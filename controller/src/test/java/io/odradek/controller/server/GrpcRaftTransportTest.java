@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.grpc.InsecureServerCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
@@ -82,7 +83,7 @@ final class GrpcRaftTransportTest {
                     loops,
                     transport,
                     new ControlServiceGrpc.AsyncService() {},
-                    ControlAccess.OPEN);
+                    InsecureServerCredentials.create());
             shard.start();
             transport.start(this);
         }

@@ -148,10 +148,9 @@ public final class NodeKeys {
                     "Size to which the metadata log is trimmed after a snapshot, in whole segments and never past the previous snapshot. Unset or -1: a fifth of metadata.log.max.record.bytes.between.snapshots.")
             .roundedUpTo(-1);
     public static final ConfigKey<Boolean> CONTROLLER_ALLOWS_PLAINTEXT = ofBoolean(
-                    "controller.listener.allow.plaintext",
-                    false,
-                    "Odradek's own, for migrating a running cluster to TLS: an SSL controller listener also accepts plaintext connections, and gives every peer full rights.")
-            .vital();
+            "controller.listener.allow.plaintext",
+            false,
+            "Odradek's own, for migrating a running cluster to TLS: an SSL controller listener also accepts plaintext connections, and gives every peer full rights.");
 
     static final List<ConfigKey<?>> ALL = List.of(
             ROLES,

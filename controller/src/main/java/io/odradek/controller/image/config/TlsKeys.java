@@ -131,15 +131,13 @@ public final class TlsKeys {
                     "Must be empty: security providers are not loaded from the configuration.")
             .vital();
     public static final ConfigKey<Boolean> ALLOW_DN_CHANGES = ofBoolean(
-                    "ssl.allow.dn.changes",
-                    false,
-                    "Whether a keystore set by kafka-configs.sh may have another distinguished name than the current one.")
-            .vital();
+            "ssl.allow.dn.changes",
+            false,
+            "Whether a keystore set by kafka-configs.sh may have another distinguished name than the current one.");
     public static final ConfigKey<Boolean> ALLOW_SAN_CHANGES = ofBoolean(
-                    "ssl.allow.san.changes",
-                    false,
-                    "Whether a keystore set by kafka-configs.sh may have other subject alternative names than the current one.")
-            .vital();
+            "ssl.allow.san.changes",
+            false,
+            "Whether a keystore set by kafka-configs.sh may have other subject alternative names than the current one.");
 
     /** The keys that can be changed at run time, for one listener of one broker. */
     private static final List<ConfigKey<?>> STORES = List.of(

@@ -1,0 +1,49 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.NodeNames;
+import io.odradek.broker.security.SaslLogin;
+import io.odradek.controller.image.AccessImage.ScramCredential;
+import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ScramHash;
+import io.odradek.controller.server.ControlAccess;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The SCRAM credentials that a controller listener accepts: those of the metadata. Controllers must log in at each other
+ * before they can read it, so a controller without a leader also accepts its own login and, until it has any metadata, the
+ * users of {@code node.principal} that it was formatted with. Thread-safe.
+ */
+final class ControllerCredentials implements Supplier<Map<ScramUser, ScramCredential>> {
+    private final ControlAccess.Facts facts;
+    private final Map<ScramUser, ScramCredential> own = new HashMap<>();
+    private final Map<ScramUser, ScramCredential> ofNodes = new HashMap<>();
+
+    ControllerCredentials(ControlAccess.Facts facts, SaslLogin login, Optional<NodeNames> names) {
+        this.facts = facts;
+        login.credential()
+                .ifPresent(credential ->
+                        own.put(ScramHash.ofMechanism(login.mechanism()).user(login.user()), credential));
+        facts.initialUsers().forEach((user, credential) -> {
+            if (names.isPresent() && names.get().isNode(user.user())) {
+                ofNodes.put(user, credential);
+            }
+        });
+    }
+
+    @Override
+    public Map<ScramUser, ScramCredential> get() {
+        ClusterImage image = facts.committed().get();
+        boolean hasMetadata = !image.clusterId().isEmpty();
+        if (hasMetadata && facts.leaderId().getAsInt() >= 0) {
+            return image.access().credentials();
+        }
+        Map<ScramUser, ScramCredential> provisional =
+                new HashMap<>(hasMetadata ? image.access().credentials() : ofNodes);
+        provisional.putAll(own);
+        return provisional;
+    }
+}

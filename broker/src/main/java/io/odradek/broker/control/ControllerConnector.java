@@ -1,0 +1,101 @@
+package io.odradek.broker.control;
+
+import io.grpc.Attributes;
+import io.grpc.ChannelCredentials;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.shaded.io.grpc.netty.InternalNettyChannelCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.tls.ControlTls;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Opens connections to controllers with TLS, a SASL login, or both. Thread-safe. */
+public final class ControllerConnector implements InternalProtocolNegotiator.ProtocolNegotiator {
+    private static final long HANDSHAKE_TIMEOUT_MS = 15_000;
+    private static final int SASL_MESSAGE_BYTES_MAX = 512 << 10;
+    private static final int DEFAULT_PORT = 9093;
+
+    private final @Nullable ControlTls tls;
+    private final @Nullable SaslLogin login;
+
+    private ControllerConnector(@Nullable ControlTls tls, @Nullable SaslLogin login) {
+        this.tls = tls;
+        this.login = login;
+    }
+
+    /** At least one of the two is not null. */
+    public static ChannelCredentials credentials(@Nullable ControlTls tls, @Nullable SaslLogin login) {
+        return InternalNettyChannelCredentials.create(new InternalProtocolNegotiator.ClientFactory() {
+            @Override
+            public InternalProtocolNegotiator.ProtocolNegotiator newNegotiator() {
+                return new ControllerConnector(tls, login);
+            }
+
+            @Override
+            public int getDefaultPort() {
+                return DEFAULT_PORT;
+            }
+        });
+    }
+
+    @Override
+    public AsciiString scheme() {
+        return AsciiString.of(tls == null ? "http" : "https");
+    }
+
+    @Override
+    public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+        String host = grpc.getAuthority().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
+        return Handover.to(grpc, HANDSHAKE_TIMEOUT_MS, channel -> handlers(channel, host));
+    }
+
+    private List<ChannelHandler> handlers(Channel channel, String host) {
+        List<ChannelHandler> handlers = new ArrayList<>();
+        if (tls != null) {
+            handlers.add(tls.connect(channel.alloc(), host, ((InetSocketAddress) channel.remoteAddress()).getPort()));
+            handlers.add(new TlsOutcome(login == null));
+        }
+        if (login != null) {
+            handlers.add(new SaslFrameEncoder());
+            handlers.add(new SaslFrameDecoder(SASL_MESSAGE_BYTES_MAX));
+            handlers.add(new SaslInitiator(login, host));
+        }
+        return handlers;
+    }
+
+    @Override
+    public void close() {}
+
+    /** Reports the end of the TLS handshake. */
+    private static final class TlsOutcome extends ChannelInboundHandlerAdapter {
+        private final boolean isLastStep;
+
+        TlsOutcome(boolean isLastStep) {
+            this.isLastStep = isLastStep;
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (!(event instanceof SslHandshakeCompletionEvent done)) {
+                context.fireUserEventTriggered(event);
+            } else if (!done.isSuccess()) {
+                context.fireExceptionCaught(Status.UNAVAILABLE
+                        .withDescription("the TLS handshake failed")
+                        .withCause(done.cause())
+                        .asRuntimeException());
+            } else if (isLastStep) {
+                context.fireUserEventTriggered(new Handover.Ready(Attributes.EMPTY));
+            }
+        }
+    }
+}

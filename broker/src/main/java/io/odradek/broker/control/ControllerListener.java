@@ -1,0 +1,84 @@
+package io.odradek.broker.control;
+
+import io.grpc.ServerCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.handler.ssl.OptionalSslHandler;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import io.odradek.broker.security.SaslMechanism;
+import io.odradek.broker.tls.ControlTls;
+import io.odradek.wire.plugin.PrincipalBuilderPlugin;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Accepts connections at a controller's listener.
+ *
+ * @param name of the listener
+ * @param tls null if the listener does not encrypt
+ * @param sasl null if it asks for no login
+ * @param principalBuilder null for the built-in principals
+ */
+public record ControllerListener(
+        String name,
+        @Nullable ControlTls tls,
+        @Nullable Sasl sasl,
+        @Nullable PrincipalBuilderPlugin principalBuilder,
+        Admission admission,
+        ConnectionCaps caps)
+        implements InternalProtocolNegotiator.ProtocolNegotiator {
+    private static final long HANDSHAKE_TIMEOUT_MS = 30_000;
+
+    /** How peers log in. */
+    public record Sasl(List<SaslMechanism> mechanisms, int messageBytesMax, int failureDelayMs) {}
+
+    public ServerCredentials credentials() {
+        return InternalNettyServerCredentials.create(this);
+    }
+
+    @Override
+    public AsciiString scheme() {
+        return AsciiString.of(tls == null ? "http" : "https");
+    }
+
+    @Override
+    public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+        return Handover.to(grpc, HANDSHAKE_TIMEOUT_MS, this::handlers);
+    }
+
+    private List<ChannelHandler> handlers(Channel channel) {
+        InetAddress address = address(channel);
+        if (!caps.tryAdd(address)) {
+            var _ = channel.close();
+            return List.of();
+        }
+        var _ = channel.closeFuture().addListener(_ -> caps.remove(address));
+        List<ChannelHandler> handlers = new ArrayList<>();
+        if (tls != null) {
+            handlers.add(
+                    admission.allowsPlaintext()
+                            ? new OptionalSslHandler(tls.accepting())
+                            : tls.accepting().newHandler(channel.alloc()));
+        }
+        if (sasl != null) {
+            handlers.add(new SaslFrameEncoder());
+            handlers.add(new SaslFrameDecoder(sasl.messageBytesMax));
+            handlers.add(new SaslAcceptor(name, sasl));
+        }
+        handlers.add(new PeerIdentifier(this, address));
+        return handlers;
+    }
+
+    static InetAddress address(Channel channel) {
+        return ((InetSocketAddress) channel.remoteAddress()).getAddress();
+    }
+
+    @Override
+    public void close() {}
+}

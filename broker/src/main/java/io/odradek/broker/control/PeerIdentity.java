@@ -1,0 +1,13 @@
+package io.odradek.broker.control;
+
+/** What a connection to the controller listener has proved. */
+public sealed interface PeerIdentity {
+    /**
+     * @param principal such as {@code User:node-1}
+     * @param host its IP address
+     */
+    record Authenticated(String principal, String host) implements PeerIdentity {}
+
+    /** @param why it has no principal, as a clause */
+    record Unknown(String why) implements PeerIdentity {}
+}
