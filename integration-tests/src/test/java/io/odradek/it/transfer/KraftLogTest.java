@@ -1,6 +1,7 @@
 package io.odradek.it.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import io.odradek.tools.transfer.plan.Records;
 import io.odradek.wire.codec.Message;
 import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.metadata.DelegationTokenRecord;
+import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.kraft.KraftAbortTransaction;
 import io.odradek.wire.kraft.KraftBeginTransaction;
@@ -24,6 +26,8 @@ import io.odradek.wire.kraft.KraftConfig;
 import io.odradek.wire.kraft.KraftEndTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -129,5 +133,22 @@ final class KraftLogTest {
                         Base64.getEncoder().encodeToString(token.toByteArray())));
         KraftSnapshot.write(new NioDisk(), folder, records, null);
         assertEquals(records, read());
+    }
+
+    @Test
+    void theSecurityLevelIsNotExported() throws IOException {
+        KraftSnapshot.write(
+                new NioDisk(), folder, List.of(feature("group.version"), feature("security.version")), null);
+        try (var files = Files.list(folder)) {
+            String bytes = Files.readString(files.findFirst().orElseThrow(), StandardCharsets.ISO_8859_1);
+            assertTrue(bytes.contains("group.version"));
+            assertFalse(bytes.contains("security.version"));
+        }
+    }
+
+    private static MetadataRecord feature(String name) {
+        return MetadataRecord.newBuilder()
+                .setFeature(FeatureRecord.newBuilder().setName(name).setLevel(1))
+                .build();
     }
 }
