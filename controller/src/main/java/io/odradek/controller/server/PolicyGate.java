@@ -1,5 +1,6 @@
 package io.odradek.controller.server;
 
+import io.odradek.controller.image.Uuids;
 import io.odradek.controller.runtime.Answer;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.server.Forwarding.Call;
@@ -8,10 +9,16 @@ import io.odradek.controller.state.Decision;
 import io.odradek.controller.state.PolicyVerdicts;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.plugin.Plugins;
 import io.odradek.wire.plugin.PolicyPlugin;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +32,12 @@ final class PolicyGate {
     /** A new topic needs one dry run per policy. More are needed only if the metadata changes in between. */
     private static final int DRY_RUNS_MAX = 4;
 
+    private static final int REVIEWS_MAX = 256;
+
+    /** Longer than a broker retries a forwarded request by default. */
+    private static final long REVIEW_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final SequencedMap<UUID, Review> reviews = new LinkedHashMap<>();
     private final Shard shard;
     private final ControllerLoop loop;
     private final @Nullable PolicyPlugin<PolicyPlugin.NewTopic> topicPolicy;
@@ -37,6 +50,13 @@ final class PolicyGate {
         this.configPolicy = plugins.alterConfigPolicy().orElse(null);
     }
 
+    <R> void check(
+            Function<PolicyVerdicts, Call<R>> callWith,
+            Consumer<Call<R>> proceed,
+            Consumer<Answer<Response>> unavailable) {
+        check(ForwardRequest.getDefaultInstance(), callWith, proceed, unavailable);
+    }
+
     /**
      * Calls exactly one of the two consumers.
      *
@@ -45,32 +65,77 @@ final class PolicyGate {
      * @param unavailable receives the answer if this controller cannot decide now
      */
     <R> void check(
+            ForwardRequest request,
             Function<PolicyVerdicts, Call<R>> callWith,
             Consumer<Call<R>> proceed,
             Consumer<Answer<Response>> unavailable) {
-        PolicyVerdicts verdicts = new PolicyVerdicts(topicPolicy != null, configPolicy != null);
-        Call<R> call = callWith.apply(verdicts);
         if (topicPolicy == null && configPolicy == null) {
-            proceed.accept(call);
-        } else {
-            shard.execute(() -> new Check<>(call, verdicts, proceed, unavailable).dryRun(DRY_RUNS_MAX));
+            proceed.accept(callWith.apply(PolicyVerdicts.withoutPolicies()));
+            return;
+        }
+        Review review = request.hasRequestId() ? reviewOf(Uuids.fromProto(request.getRequestId())) : new Review();
+        Attempt<R> attempt = new Attempt<>(callWith.apply(review.verdicts), review, proceed, unavailable);
+        shard.execute(() -> attempt.dryRun(DRY_RUNS_MAX));
+    }
+
+    private Review reviewOf(UUID requestId) {
+        synchronized (reviews) {
+            if (reviews.size() >= REVIEWS_MAX && !reviews.containsKey(requestId)) {
+                reviews.pollFirstEntry();
+            }
+            return reviews.computeIfAbsent(requestId, _ -> {
+                shard.execute(() -> shard.schedule(() -> forget(requestId), REVIEW_NANOS));
+                return new Review();
+            });
         }
     }
 
-    /** One request. Confined to the shard. */
-    private final class Check<R> {
+    private void forget(UUID requestId) {
+        synchronized (reviews) {
+            reviews.remove(requestId);
+        }
+    }
+
+    /**
+     * The verdicts on one request. A broker resends a request after {@code controller.quorum.request.timeout.ms}; its attempts
+     * share the verdicts, or a slower policy could never answer. Confined to the shard.
+     */
+    private final class Review {
+        private final PolicyVerdicts verdicts = new PolicyVerdicts(topicPolicy != null, configPolicy != null);
+
+        /** Not empty while a plug-in is being called. */
+        private final List<Runnable> waiting = new ArrayList<>();
+
+        /** Whether any item lacked a verdict; then {@code next} runs once the plug-in has returned. */
+        <T> boolean ask(@Nullable PolicyPlugin<T> policy, PolicyVerdicts.Verdicts<T> known, Runnable next) {
+            List<T> items = known.pending();
+            if (policy == null || items.isEmpty()) {
+                return false;
+            }
+            waiting.add(next);
+            if (waiting.size() == 1) {
+                CompletableFuture<Void> _ = policy.validate(items)
+                        .thenAccept(results -> shard.execute(() -> {
+                            known.add(items, results);
+                            List<Runnable> resumed = List.copyOf(waiting);
+                            waiting.clear();
+                            resumed.forEach(Runnable::run);
+                        }));
+            }
+            return true;
+        }
+    }
+
+    /** One attempt at a request. Confined to the shard. */
+    private final class Attempt<R> {
         private final Call<R> call;
-        private final PolicyVerdicts verdicts;
+        private final Review review;
         private final Consumer<Call<R>> proceed;
         private final Consumer<Answer<Response>> unavailable;
 
-        Check(
-                Call<R> call,
-                PolicyVerdicts verdicts,
-                Consumer<Call<R>> proceed,
-                Consumer<Answer<Response>> unavailable) {
+        Attempt(Call<R> call, Review review, Consumer<Call<R>> proceed, Consumer<Answer<Response>> unavailable) {
             this.call = call;
-            this.verdicts = verdicts;
+            this.review = review;
             this.proceed = proceed;
             this.unavailable = unavailable;
         }
@@ -88,24 +153,11 @@ final class PolicyGate {
                     return;
                 }
                 Runnable next = () -> dryRun(runsLeft - 1);
-                if (!ask(configPolicy, verdicts.configs(), next) && !ask(topicPolicy, verdicts.topics(), next)) {
+                if (!review.ask(configPolicy, review.verdicts.configs(), next)
+                        && !review.ask(topicPolicy, review.verdicts.topics(), next)) {
                     proceed.accept(call);
                 }
             });
-        }
-
-        /** Whether any item lacked a verdict; then {@code next} runs once they all have one. */
-        private <T> boolean ask(@Nullable PolicyPlugin<T> policy, PolicyVerdicts.Verdicts<T> known, Runnable next) {
-            List<T> items = known.takePending();
-            if (policy == null || items.isEmpty()) {
-                return false;
-            }
-            CompletableFuture<Void> _ = policy.validate(items)
-                    .thenAccept(results -> shard.execute(() -> {
-                        known.add(items, results);
-                        next.run();
-                    }));
-            return true;
         }
     }
 }

@@ -59,11 +59,9 @@ public final class PolicyVerdicts {
             this.configured = configured;
         }
 
-        /** The items that were refused for lack of a verdict since the last call. */
-        public List<T> takePending() {
-            List<T> items = List.copyOf(pending);
-            pending.clear();
-            return items;
+        /** The items that were refused for lack of a verdict, and still have none. */
+        public List<T> pending() {
+            return List.copyOf(pending);
         }
 
         /**
@@ -72,6 +70,7 @@ public final class PolicyVerdicts {
         public void add(List<T> items, List<Optional<String>> results) {
             for (int i = 0; i < items.size(); i++) {
                 violations.put(items.get(i), results.get(i));
+                pending.remove(items.get(i));
             }
         }
 

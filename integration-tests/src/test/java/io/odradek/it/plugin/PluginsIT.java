@@ -104,6 +104,7 @@ final class PluginsIT {
                         .with("broker.rack", "${sample:loaders}")
                         .with("num.partitions", "2")
                         .with("auto.create.topics.enable", "true")
+                        // Above controller.quorum.request.timeout.ms, so the broker resends while a policy hangs.
                         .with("plugin.timeout.ms", "4000"),
                 installation);
     }

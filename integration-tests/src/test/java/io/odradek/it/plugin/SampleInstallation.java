@@ -21,11 +21,9 @@ final class SampleInstallation {
             Path copy = Files.createDirectories(home.resolve(directory));
             try (Stream<Path> files = Files.list(original.resolve(directory))) {
                 for (Path file : files.toList()) {
-                    Path target = copy.resolve(file.getFileName());
-                    if (directory.equals("bin")) { // Scripts find their home by following links.
-                        Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
-                    } else if (!String.valueOf(file.getFileName()).contains("aot")) {
-                        Files.createSymbolicLink(target, file);
+                    // The AOT caches are large, and do not fit jars in another place.
+                    if (Files.isRegularFile(file) && !file.toString().endsWith(".aot")) {
+                        Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
                     }
                 }
             }
