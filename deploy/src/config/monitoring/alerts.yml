@@ -117,6 +117,14 @@ groups:
           summary: "Logins keep failing at the listener {{ $labels.listener }} of {{ $labels.instance }}."
           action: "The lines 'Failed login' of its server.log have the user, the address and the reason."
 
+      - alert: KafkaCertificateExpiresSoon
+        expr: odradek_tls_certificate_expiry_timestamp_seconds < time() + 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of the listener {{ $labels.listener }} of {{ $labels.instance }} expires within 14 days."
+          action: "Replace its keystore file; the node reloads it without a restart."
+
       - alert: KafkaEventLoopBlocked
         expr: increase(odradek_loop_long_turns_total[5m]) > 6
         for: 10m

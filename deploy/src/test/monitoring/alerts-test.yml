@@ -160,7 +160,12 @@ tests:
     input_series:
       - {series: 'kafka_server_socket_server_metrics_failed_authentication_total{instance="a", listener="CLIENTS"}', values: '0x4 100x76'}
       - {series: 'kafka_server_socket_server_metrics_failed_authentication_total{instance="b", listener="CLIENTS"}', values: '0+5x80'}
+      - {series: 'odradek_tls_certificate_expiry_timestamp_seconds{instance="a", listener="CLIENTS"}', values: '2000000x80'}
+      - {series: 'odradek_tls_certificate_expiry_timestamp_seconds{instance="b", listener="CLIENTS"}', values: '1000000x80'}
     promql_expr_test:
       - eval_time: 15m
         expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaFailedLogins", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
+      - eval_time: 15m
+        expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaCertificateExpiresSoon", alertstate="firing"})'
         exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two brokers with a JAAS file and Apache Kafka's default mechanism, GSSAPI, against a real KDC. */
+/** Two combined nodes with a JAAS file and Apache Kafka's default mechanism, GSSAPI, against a real KDC. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -63,15 +63,21 @@ final class KerberosIT {
                 KafkaServer {
                   %s
                 };
+                controller.KafkaServer {
+                  %s
+                };
                 """.formatted(
-                        module("kafka/localhost", kdc.add("kafka/localhost", BROKER_TICKET))));
+                        module("kafka/localhost", kdc.add("kafka/localhost", BROKER_TICKET)),
+                        module("kafka/127.0.0.1", kdc.add("kafka/127.0.0.1", HOUR))));
         cluster = ProcessCluster.start(ClusterSpec.combined("kerberos", 2)
                 .with(
                         "listeners",
                         "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},KRB://127.0.0.1:%d{node}"
                                 .formatted(ports))
                 .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},KRB://localhost:%d{node}".formatted(ports))
-                .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,KRB:SASL_PLAINTEXT")
+                .with(
+                        "listener.security.protocol.map",
+                        "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT,KRB:SASL_PLAINTEXT")
                 .with("inter.broker.listener.name", "KRB")
                 .with("sasl.kerberos.service.name", "kafka")
                 .with(

@@ -38,19 +38,19 @@ public final class LogIns {
             tls.init(null, trust.getTrustManagers(), null);
             try (var connection =
                     new RawConnection(tls.getSocketFactory().createSocket(broker.getHost(), broker.getPort()))) {
-                logIn(connection, login);
+                logIn(connection, login, broker.getHost());
             }
         }
     }
 
-    private static void logIn(RawConnection connection, SaslLogin login)
+    private static void logIn(RawConnection connection, SaslLogin login, String host)
             throws IOException, SaslLogin.RefusedException {
         connection.call((short) 0, new ApiVersionsRequestData(), new ApiVersionsResponseData());
         connection.call(
                 (short) 1,
                 new SaslHandshakeRequestData().setMechanism(login.mechanism()),
                 new SaslHandshakeResponseData());
-        SaslLogin.Conversation conversation = login.begin();
+        SaslLogin.Conversation conversation = login.begin(host);
         Optional<ByteString> next = Optional.of(conversation.first());
         while (next.isPresent()) {
             var answer = connection.call(

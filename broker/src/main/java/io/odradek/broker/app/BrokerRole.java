@@ -153,8 +153,11 @@ final class BrokerRole implements AutoCloseable {
                             fatal));
             core.view().addListener(new LiveSettings(core.configs(), plan, io, port));
             core.view().addListener(new AddressQuotas(port));
-            port.holdConnectionsUntil(MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId()));
-            HandlerRegistry handlers = StaleMetadataHandler.around(core.handlers(), this::hasCurrentMetadata);
+            KeystoreRotation rotation = encryption.rotation(core.view(), plan.nodeId());
+            port.holdConnectionsUntil(MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId())
+                    .thenCompose(_ -> rotation.applied()));
+            HandlerRegistry handlers = StaleMetadataHandler.around(
+                    KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
             HandlerRegistry guarded = Authorization.of(config, plan, brokers(login), core.view(), handlers);
             quotas = new Quotas(core.view(), accounts(config), System::nanoTime);
             open(MeteredHandler.around(guarded, quotas));

@@ -106,7 +106,7 @@ public final class Node implements AutoCloseable {
     private void monitor(BrokerConfig config) throws StartupException {
         monitoring = new Monitoring(
                 config,
-                new NodeMetrics(plan, directories.clusterId(), watch, broker, controller),
+                new NodeMetrics(plan, directories.clusterId(), watch, broker, controller, encryption),
                 new NodeHealth(
                         plan.nodeId(), broker == null ? null : broker.core(), controller == null ? null : voters));
     }

@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.config.NodePlan;
 import io.odradek.broker.jmx.KafkaBeans;
 import io.odradek.broker.metrics.BrokerMetrics;
+import io.odradek.broker.metrics.CertificateMetrics;
 import io.odradek.broker.metrics.ClientMetrics;
 import io.odradek.broker.metrics.CoordinatorMetrics;
 import io.odradek.broker.metrics.FetchSessionMetrics;
@@ -44,13 +45,16 @@ final class NodeMetrics {
     private final LoopWatch watch;
     private final @Nullable BrokerRole broker;
     private final @Nullable ControllerNode controller;
+    private final Encryption encryption;
 
     NodeMetrics(
             NodePlan plan,
             String clusterId,
             LoopWatch watch,
             @Nullable BrokerRole broker,
-            @Nullable ControllerNode controller) {
+            @Nullable ControllerNode controller,
+            Encryption encryption) {
+        this.encryption = encryption;
         this.plan = plan;
         this.clusterId = clusterId;
         this.watch = watch;
@@ -63,7 +67,7 @@ final class NodeMetrics {
         PrometheusMeterRegistry registry = common(false);
         ProcessMetrics.bindTo(registry);
         watch.bindTo(registry);
-        show(registry, new GcMetrics());
+        show(registry, new GcMetrics(), new CertificateMetrics(encryption::expiries));
         if (broker != null) {
             BrokerCore core = broker.core();
             show(

@@ -68,6 +68,9 @@ public final class BearerMechanism implements SaslMechanism {
             SignedJWT token = SignedJWT.parse(message.token());
             Map<String, Object> payload =
                     JSONObjectUtils.parse(token.getPayload().toString());
+            if (payload == null) {
+                throw new InvalidTokenException("it has no claims");
+            }
             claimedUser = payload.get(rules.userClaim()) instanceof String user ? user : "";
             JWKSet known = keys.current();
             @Nullable String keyId = token.getHeader().getKeyID();

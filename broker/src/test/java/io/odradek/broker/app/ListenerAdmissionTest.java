@@ -1,19 +1,22 @@
 package io.odradek.broker.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.security.LoginAudit;
-import io.odradek.broker.support.KafkaClient;
 import io.odradek.controller.image.config.ConfigException;
+import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.DeleteTopicsRequest;
-import io.odradek.wire.message.DeleteTopicsResponse;
 import io.odradek.wire.plugin.PluginPrincipal;
 import io.odradek.wire.plugin.Plugins;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,12 +55,28 @@ final class ListenerAdmissionTest {
         assertTrue(message.contains("also set max.connections.per.ip.overrides"), message);
 
         properties.remove("max.connections.per.ip");
-        properties.put("max.connections.per.ip.overrides", "127.0.0.1:0");
-        try (Node node = TestNode.start(properties);
-                KafkaClient client = new KafkaClient(node.kafkaPort("PLAINTEXT"))) {
-            assertThrows(
-                    IOException.class,
-                    () -> client.call(DeleteTopicsRequest.builder().build(), 6, DeleteTopicsResponse.class));
+        properties.put("max.connections.per.ip.overrides", "127.0.0.2:0");
+        try (Node node = TestNode.start(properties)) {
+            assertTrue(deletesTopics(node, "127.0.0.1"));
+            assertFalse(deletesTopics(node, "127.0.0.2"));
+        }
+    }
+
+    /** Whether a DeleteTopics request from {@code source} gets a response. */
+    private static boolean deletesTopics(Node node, String source) throws IOException {
+        InetAddress local = InetAddress.ofLiteral(source);
+        try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), node.kafkaPort("PLAINTEXT"), local, 0)) {
+            socket.setSoTimeout(30_000);
+            var request = DeleteTopicsRequest.builder().timeoutMs(5_000).build();
+            try {
+                socket.getOutputStream()
+                        .write(OutFrame.request(1, "test", request, (short) 6)
+                                .toBuffer()
+                                .array());
+                return socket.getInputStream().read() >= 0;
+            } catch (SocketException reset) {
+                return false;
+            }
         }
     }
 
@@ -95,6 +114,7 @@ final class ListenerAdmissionTest {
                 keys.certificate().toString());
         properties.putAll(tls);
         properties.put("ssl.client.auth", "required");
+        properties.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL");
         properties.merge("listeners", ",SSL://127.0.0.1:0", String::concat);
         BrokerConfig config = BrokerConfig.of(properties).withPlugins(builderOf("SSL"));
         try (Node node = Node.start(config, Path.of("server.properties"), _ -> {})) {

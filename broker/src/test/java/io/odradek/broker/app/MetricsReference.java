@@ -114,6 +114,7 @@ final class MetricsReference {
             kafka_server_raftmetrics_log_end_offset | offset | Stays behind that of the leader: this controller does not hear it.
             ## Security
             kafka_server_socket_server_metrics_failed_authentication_total | logins | Rises: wrong or expired credentials, or guessing. The `audit` log has the user, the address and the reason.
+            odradek_tls_certificate_expiry_timestamp_seconds | s | Less than a few weeks above `time()`: renew the certificate. Only listeners with TLS have a series.
             ## Event loops
             odradek_loop_long_turns_total | times | Rises: something blocks a loop, and all its connections and partitions wait. The log has the stack.
             ## Process and machine

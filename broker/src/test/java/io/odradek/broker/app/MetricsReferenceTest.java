@@ -25,7 +25,7 @@ final class MetricsReferenceTest {
     void thePageHasEveryMetricAsANodeShowsIt(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         String scraped;
-        try (Node node = TestNode.start(TestNode.properties(directory, TestNode.freePort()))) {
+        try (Node node = TestNode.start(TestNode.propertiesWithTls(directory))) {
             Map<String, Object> settings = Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"));
             try (Admin admin = Admin.create(settings);
                     var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {

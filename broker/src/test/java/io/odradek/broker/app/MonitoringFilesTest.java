@@ -36,7 +36,7 @@ final class MonitoringFilesTest {
     @Timeout(180)
     static void scrapeANodeAtWork(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        try (Node node = TestNode.start(TestNode.properties(directory, TestNode.freePort()))) {
+        try (Node node = TestNode.start(TestNode.propertiesWithTls(directory))) {
             Map<String, Object> settings = Map.of(
                     "bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"),
                     "group.id", "weavers",

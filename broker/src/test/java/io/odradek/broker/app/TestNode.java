@@ -62,6 +62,16 @@ final class TestNode {
         return properties;
     }
 
+    /** With a TLS listener too, which some metrics need. */
+    static Map<String, String> propertiesWithTls(Path directory) throws IOException {
+        Map<String, String> properties = properties(directory, freePort());
+        properties.merge("listeners", ",SSL://127.0.0.1:0", String::concat);
+        properties.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL");
+        properties.put("ssl.keystore.type", "PEM");
+        properties.put("ssl.keystore.location", "src/test/resources/tls/host-1.pem");
+        return properties;
+    }
+
     /** What its metrics are now. */
     static String scrape(Node node) throws Exception {
         URI metrics = URI.create("http://127.0.0.1:" + node.metricsPort().orElseThrow() + "/metrics");

@@ -106,6 +106,12 @@ final class TokenRulesTest {
         assertEquals(expected, user(signer.jwk("'kid':'k'"), signer.sign("{'alg':'RS256'}", CLAIMS)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"null", "[]", "7"})
+    void claimsMustBeAnObject(String claims) throws Exception {
+        assertEquals("-", user(EDWARDS.jwk("'kid':'k'"), EDWARDS.sign(HEADER, claims)));
+    }
+
     /** Several keys, because half of them have the sign bit set. */
     @ParameterizedTest
     @CsvSource({"Ed25519", "Ed448"})
