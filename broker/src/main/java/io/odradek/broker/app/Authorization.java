@@ -53,7 +53,7 @@ final class Authorization {
                         shard,
                         committed,
                         listener,
-                        new Authority(policy, mode(config), committed, plugin(config, plan))),
+                        new Authority(policy, mode(config), committed, plugin(config, plan, false))),
                 config.plugins());
     }
 
@@ -107,7 +107,7 @@ final class Authorization {
                 plan.interBrokerListener());
         return Guards.around(
                 handlers,
-                new Authority(policy, mode(config), metadata::current, plugin(config, plan)),
+                new Authority(policy, mode(config), metadata::current, plugin(config, plan, true)),
                 config.get(ReplicationKeys.AUTO_CREATE_TOPICS));
     }
 
@@ -145,10 +145,10 @@ final class Authorization {
                 brokersListener);
     }
 
-    private static @Nullable PluginAuthorizer plugin(BrokerConfig config, NodePlan plan) {
+    private static @Nullable PluginAuthorizer plugin(BrokerConfig config, NodePlan plan, boolean ordered) {
         if (config.get(AuthorizerKeys.CLASS_NAME).equals(AuthorizerKeys.STANDARD)) {
             return null;
         }
-        return new PluginAuthorizer(config.plugins().authorizer().orElseThrow(), plan.protocols());
+        return new PluginAuthorizer(config.plugins().authorizer().orElseThrow(), plan.protocols(), ordered);
     }
 }

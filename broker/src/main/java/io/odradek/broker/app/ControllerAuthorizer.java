@@ -25,11 +25,14 @@ import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
+import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.Messages;
 import io.odradek.wire.plugin.PluginPrincipal;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,6 +52,9 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
     private final String listener;
     private final Guards guards;
 
+    /** Unanswered requests that an authorizer plug-in has delayed. Its queue and timeout bound their number. */
+    private final Map<Uuid, Call> delayed = new HashMap<>();
+
     /** @param listener the controller's, as an authorizer plug-in is shown it */
     ControllerAuthorizer(Shard shard, Supplier<ClusterImage> committed, String listener, Authority authority) {
         this.shard = shard;
@@ -62,6 +68,11 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
             ForwardRequest request,
             BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute,
             Consumer<ForwardResponse> respond) {
+        @Nullable Call earlier = request.hasRequestId() ? delayed.get(request.getRequestId()) : null;
+        if (earlier != null) {
+            earlier.retriedBy(respond);
+            return;
+        }
         Call call = new Call(request, execute, respond);
         call.catching(call::start);
     }
@@ -77,9 +88,10 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
     private final class Call implements Responder {
         private final ForwardRequest forwarded;
         private final BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute;
-        private final Consumer<ForwardResponse> respond;
+        private Consumer<ForwardResponse> respond;
         private final short version;
         private ForwardResponse executed = ForwardResponse.getDefaultInstance();
+        private boolean executing;
         private boolean answered;
 
         Call(
@@ -114,6 +126,18 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
                 return;
             }
             guards.around(handler).handle(context(), request, this);
+            if (!executing && !answered && forwarded.hasRequestId()) {
+                delayed.put(forwarded.getRequestId(), this);
+            }
+        }
+
+        /** A broker resends a request after 2 s. If each attempt called a slower plug-in again, none would get its response. */
+        void retriedBy(Consumer<ForwardResponse> retry) {
+            Consumer<ForwardResponse> abandoned = respond;
+            respond = retry;
+            abandoned.accept(ForwardResponse.newBuilder()
+                    .setErrorCode(ErrorCode.REQUEST_TIMED_OUT.code())
+                    .build());
         }
 
         private RequestContext context() {
@@ -134,6 +158,7 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
         }
 
         private void execute(Request allowed, Responder responder) {
+            executing = true;
             ForwardRequest rest = forwarded.toBuilder()
                     .setBody(Forwarder.envelope(allowed, version).getBody())
                     .build();
@@ -196,6 +221,7 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
         private void answer(ForwardResponse response) {
             if (!answered) {
                 answered = true;
+                delayed.remove(forwarded.getRequestId(), this);
                 respond.accept(response);
             }
         }

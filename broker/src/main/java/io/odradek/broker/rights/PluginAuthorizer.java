@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The call site of an {@code Authorizer} plug-in. A request waits for the plug-in's decisions without blocking its event loop, and
@@ -24,12 +26,16 @@ public final class PluginAuthorizer {
 
     private final AuthorizerPlugin plugin;
     private final Map<String, String> protocols;
-    private final ConnectionQueues queues = new ConnectionQueues();
+    private final @Nullable ConnectionQueues queues;
     private final ShareSessionTopics shareSessions = new ShareSessionTopics();
     private final LruMap<Client, DescribableTopics> describable = new LruMap<>(REGEX_CLIENTS_MAX);
 
-    /** @param protocols the security protocol of each listener */
-    public PluginAuthorizer(AuthorizerPlugin plugin, Map<String, String> protocols) {
+    /**
+     * @param protocols the security protocol of each listener
+     * @param ordered whether the requests of a connection must be handled in order; forwarded requests have none
+     */
+    public PluginAuthorizer(AuthorizerPlugin plugin, Map<String, String> protocols, boolean ordered) {
+        this.queues = ordered ? new ConnectionQueues() : null;
         this.plugin = plugin;
         this.protocols = Map.copyOf(protocols);
     }
@@ -42,7 +48,12 @@ public final class PluginAuthorizer {
     /** Authorizes and handles a request after those that its connection sent before. On the connection's shard. */
     <Q extends Request, R extends Response> void enqueue(
             GuardedHandler<Q, R> guarded, RequestContext context, Q request, Responder responder) {
-        queues.add(context, next -> new PluginRequest<>(this, guarded, context, request, responder, next).start());
+        Consumer<Runnable> task = next -> new PluginRequest<>(this, guarded, context, request, responder, next).start();
+        if (queues == null) {
+            task.accept(() -> {});
+        } else {
+            queues.add(context, task);
+        }
     }
 
     ShareSessionTopics shareSessions() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import io.odradek.broker.api.Forwarder;
 import io.odradek.broker.rights.Authority;
+import io.odradek.broker.rights.PluginAuthorizer;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;
@@ -19,6 +20,7 @@ import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
+import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.message.AddRaftVoterRequest;
 import io.odradek.wire.message.AlterClientQuotasRequest;
 import io.odradek.wire.message.AlterConfigsRequest;
@@ -40,13 +42,18 @@ import io.odradek.wire.message.IncrementalAlterConfigsRequest;
 import io.odradek.wire.message.ListPartitionReassignmentsRequest;
 import io.odradek.wire.message.RemoveRaftVoterRequest;
 import io.odradek.wire.message.UnregisterBrokerRequest;
+import io.odradek.wire.message.UnregisterBrokerResponse;
 import io.odradek.wire.message.UnregisterControllerRequest;
 import io.odradek.wire.message.UpdateFeaturesRequest;
+import io.odradek.wire.plugin.AuthorizerPlugin;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -212,6 +219,40 @@ final class ControllerAuthorizerTest {
         assertEquals(0, executed.size());
         var _ = forward(byAnna(create(CoordinatorTopics.GROUPS), VERSION));
         assertEquals(1, executed.size());
+    }
+
+    @Test
+    void theRetryOfARequestGetsTheDecisionOfASlowPlugin() {
+        List<CompletableFuture<List<Boolean>>> calls = new ArrayList<>();
+        var plugin = (AuthorizerPlugin) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {AuthorizerPlugin.class}, (_, _, _) -> {
+                    calls.add(new CompletableFuture<>());
+                    return calls.getLast();
+                });
+        var shard = new ManualShard();
+        var policy = new Authority.Policy(Set.of(), false, _ -> false, "");
+        var slow = new ControllerAuthorizer(
+                shard,
+                () -> image,
+                "CONTROLLER",
+                new Authority(
+                        policy, Authority.Mode.ENFORCE, () -> image, new PluginAuthorizer(plugin, Map.of(), false)));
+        ForwardRequest request = byAnna(UnregisterBrokerRequest.builder().build(), (short) 0)
+                .setRequestId(Uuid.newBuilder())
+                .build();
+        List<ForwardResponse> retried = new ArrayList<>();
+        slow.authorize(request, (allowed, _) -> executed.add(allowed), _ -> {});
+        slow.authorize(request.toBuilder().setAgain(true).build(), (allowed, _) -> executed.add(allowed), retried::add);
+        assertEquals(1, calls.size());
+
+        calls.getFirst().complete(List.of(false));
+        shard.run();
+        assertEquals(List.of(), executed);
+        assertEquals(
+                ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(),
+                UnregisterBrokerResponse.read(
+                                new WireReader(retried.getFirst().getBody().asReadOnlyByteBuffer()), (short) 0)
+                        .errorCode());
     }
 
     @Test

@@ -87,7 +87,8 @@ final class PluginAuthorizerTest {
     }
 
     private final Plugin plugin = new Plugin();
-    private final GuardedNode node = new GuardedNode(Authority.Mode.ENFORCE, new PluginAuthorizer(plugin, Map.of()));
+    private final GuardedNode node =
+            new GuardedNode(Authority.Mode.ENFORCE, new PluginAuthorizer(plugin, Map.of(), true));
 
     private void decideAll() {
         for (Runnable call = plugin.calls.poll(); call != null; call = plugin.calls.poll()) {

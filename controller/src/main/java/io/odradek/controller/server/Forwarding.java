@@ -176,6 +176,7 @@ final class Forwarding {
             case CREATE_TOPICS -> {
                 var request = CreateTopicsRequest.read(in, version);
                 policies.check(
+                        asking.request,
                         verdicts -> CreateTopicsApi.call(request, loop, verdicts),
                         call -> mutate(asking, CreateTopicsApi.mutation(request, loop.settings()), call),
                         answer -> asking.answer(encode(answer, version)));
@@ -259,7 +260,11 @@ final class Forwarding {
 
     /** A change of configs, subject to the policy. */
     private <R> void runIfAllowed(Asking asking, Function<PolicyVerdicts, Call<R>> callWith) {
-        policies.check(callWith, call -> run(asking, call), answer -> asking.answer(encode(answer, asking.version())));
+        policies.check(
+                asking.request,
+                callWith,
+                call -> run(asking, call),
+                answer -> asking.answer(encode(answer, asking.version())));
     }
 
     /** A change of topics, unless the client made too many. */
