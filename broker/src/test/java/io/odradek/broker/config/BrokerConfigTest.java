@@ -14,6 +14,7 @@ import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.wire.plugin.Plugins;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -89,14 +90,22 @@ final class BrokerConfigTest {
                         + " log.cleaner.io.buffer.size (compaction reads and writes a megabyte at a time),"
                         + " log.message.format.version (every record format is accepted: remove it),"
                         + " log.retention.huors (did you mean log.retention.hours?),"
-                        + " ssl.engine.factory.class (plug-in classes are not loaded)."),
+                        + " metric.reporters (reporter classes are not loaded; use metrics.listener or JMX)."),
                 BrokerConfig.of(Map.of(
                                 "cluster.id", "spool",
                                 "log.cleaner.io.buffer.size", "4096",
                                 "log.message.format.version", "3.0",
                                 "log.retention.huors", "24",
-                                "ssl.engine.factory.class", "/x"))
+                                "metric.reporters", "x"))
                         .warnings());
+    }
+
+    @Test
+    void aPluginThatIsNamedIsNeverSkipped() {
+        String key = "listener.name.client.principal.builder.class";
+        String builtIn = "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
+        assertEquals(Plugins.NONE, BrokerConfig.of(Map.of(key, builtIn)).plugins());
+        assertThrows(ConfigException.class, BrokerConfig.of(Map.of(key, "com.example.Builder"))::plugins);
     }
 
     @Test

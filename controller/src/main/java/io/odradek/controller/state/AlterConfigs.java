@@ -1,10 +1,12 @@
 package io.odradek.controller.state;
 
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.config.AddressLimit;
 import io.odradek.controller.image.config.ClientMetricsKeys;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ConfigType;
 import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.TopicKeys;
 import io.odradek.controller.image.config.ValueRule;
@@ -18,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +92,9 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                 for (String key : touched) {
                     ConfigRules.validateBroker(resource.name(), key, after.get(key));
                 }
+                if (touched.stream().anyMatch(key -> key.startsWith(NetKeys.CONNECTIONS_PER_IP.name()))) {
+                    refuseLockout(view, draft, resource, after);
+                }
             }
             case GROUP -> ConfigRules.validateGroup(after, view.settings().staticConfigs());
             case CLIENT_METRICS -> {}
@@ -119,6 +125,20 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             }
         }
         return changed;
+    }
+
+    /** A limit of 0 for every address would also shut out the administrator who could undo it. */
+    private static void refuseLockout(View view, Draft draft, ConfigResource broker, Map<String, String> after)
+            throws Refusal {
+        Map<String, String> effective = new HashMap<>(view.settings().staticConfigs());
+        if (!broker.name().isEmpty()) {
+            effective.putAll(draft.image().configsOf(ConfigResource.brokerDefault()));
+        }
+        effective.putAll(after);
+        Optional<String> lockout = AddressLimit.lockout(effective);
+        if (lockout.isPresent()) {
+            throw ConfigRules.invalid(lockout.get());
+        }
     }
 
     private static void exists(View view, ConfigResource resource) throws Refusal {

@@ -236,6 +236,44 @@ final class ConfigsTest {
     }
 
     @Test
+    void aLimitOfZeroConnectionsPerAddressNeedsOverrides() {
+        ConfigResource all = ConfigResource.brokerDefault();
+        String limit = "max.connections.per.ip";
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                harness.alterConfig(all, limit, Kind.SET, "0").code());
+        harness.alterConfig(all, limit + ".overrides", Kind.SET, "127.0.0.1:9");
+        assertEquals(
+                ErrorCode.NONE, harness.alterConfig(all, limit, Kind.SET, "0").code());
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                harness.alterConfig(all, limit + ".overrides", Kind.DELETE, null)
+                        .code());
+    }
+
+    @Test
+    void ofTheSecurityKeysWithAListenerPrefixOnlyOneBrokersKeystoresChange() {
+        String keystore = "listener.name.client.ssl.keystore.location";
+        assertEquals(
+                ErrorCode.NONE,
+                harness.alterConfig(ConfigResource.broker(1), keystore, Kind.SET, "/k")
+                        .code());
+        assertEquals(
+                ErrorCode.INVALID_REQUEST,
+                harness.alterConfig(ConfigResource.brokerDefault(), keystore, Kind.SET, "/k")
+                        .code());
+        for (String key : List.of(
+                "ssl.client.auth",
+                "plain.sasl.jaas.config",
+                "connections.max.reauth.ms",
+                "sasl.oauthbearer.assertion.file")) {
+            ApiError error =
+                    harness.alterConfig(ConfigResource.broker(1), "listener.name.client." + key, Kind.SET, "1");
+            assertEquals(ErrorCode.INVALID_REQUEST, error.code(), key);
+        }
+    }
+
+    @Test
     void onlyListsOfBrokersGrowAndShrink() {
         ConfigResource all = ConfigResource.brokerDefault();
         harness.alterConfig(all, "log.cleanup.policy", Kind.APPEND, "compact");

@@ -3,12 +3,16 @@ package io.odradek.tools.plugin;
 import io.odradek.wire.plugin.PluginException;
 import io.odradek.wire.plugin.SaslIdentity;
 import io.odradek.wire.plugin.SaslServerPlugin;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.callback.NameCallback;
+import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -43,11 +47,14 @@ final class SaslServerAdapter implements SaslServerPlugin {
         return new Authentication();
     }
 
-    private SaslServer newServer() throws NoSuchAlgorithmException {
+    /**
+     * @param observed the handler, wrapped; OAUTHBEARER has no user name to observe
+     */
+    private SaslServer newServer(CallbackHandler observed) throws NoSuchAlgorithmException {
         return switch (mechanism) {
-            case "PLAIN" -> new PlainSaslServer(handler);
+            case "PLAIN" -> new PlainSaslServer(observed);
             case "OAUTHBEARER" -> new OAuthBearerSaslServer(handler);
-            default -> new ScramSaslServer(ScramMechanism.forMechanismName(mechanism), Map.of(), handler);
+            default -> new ScramSaslServer(ScramMechanism.forMechanismName(mechanism), Map.of(), observed);
         };
     }
 
@@ -59,15 +66,30 @@ final class SaslServerAdapter implements SaslServerPlugin {
     /** Its steps run one after the other, on any thread of the executor. */
     private final class Authentication implements Exchange {
         private @Nullable SaslServer server;
+        private volatile String user = "";
 
         @Override
         public CompletableFuture<Step> evaluate(byte[] message) {
-            return executor.call(() -> step(message), reason -> new Step.Refused(reason, invalidCredentials()));
+            return executor.call(() -> step(message), reason -> refused(reason, invalidCredentials()));
+        }
+
+        /** Notes the user's name for the audit log. */
+        private void observe(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
+            for (Callback callback : callbacks) {
+                if (callback instanceof NameCallback name) {
+                    user = Causes.line(String.valueOf(name.getDefaultName()));
+                }
+            }
+            handler.handle(callbacks);
+        }
+
+        private Step refused(String reason, String clientMessage) {
+            return new Step.Refused(user.isEmpty() ? reason : "user '%s': %s".formatted(user, reason), clientMessage);
         }
 
         private Step step(byte[] message) throws NoSuchAlgorithmException {
             if (server == null) {
-                server = newServer();
+                server = newServer(this::observe);
             }
             try {
                 ByteBuffer reply =
@@ -75,11 +97,10 @@ final class SaslServerAdapter implements SaslServerPlugin {
                 return server.isComplete() ? accepted(server, reply) : new Step.Challenge(reply);
             } catch (SaslAuthenticationException e) {
                 // By Apache Kafka's contract, the message of this exception alone may be shown to the client.
-                return new Step.Refused(Causes.of(e), Objects.requireNonNullElse(e.getMessage(), invalidCredentials()));
+                return refused(Causes.of(e), Objects.requireNonNullElse(e.getMessage(), invalidCredentials()));
             } catch (SaslException e) {
                 // The parsers quote a malformed message, which can contain a credential.
-                return new Step.Refused(
-                        e.getCause() == null ? withoutQuotation(e) : Causes.of(e), invalidCredentials());
+                return refused(e.getCause() == null ? withoutQuotation(e) : Causes.of(e), invalidCredentials());
             }
         }
 
@@ -88,8 +109,8 @@ final class SaslServerAdapter implements SaslServerPlugin {
         }
 
         private Step accepted(SaslServer completed, ByteBuffer reply) {
-            @Nullable String user = completed.getAuthorizationID();
-            if (user == null || user.isEmpty()) {
+            @Nullable String name = completed.getAuthorizationID();
+            if (name == null || name.isEmpty()) {
                 throw new PluginException("it accepted a client without naming a principal");
             }
             long expiresAtMs = completed.getNegotiatedProperty(
@@ -101,7 +122,7 @@ final class SaslServerAdapter implements SaslServerPlugin {
                     && completed.getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG) instanceof String flag
                     && Boolean.parseBoolean(flag);
             return new Step.Accepted(
-                    reply, new SaslIdentity(mechanism, user, null, Map.of(), completed), expiresAtMs, byToken);
+                    reply, new SaslIdentity(mechanism, name, null, Map.of(), completed), expiresAtMs, byToken);
         }
     }
 }
