@@ -12,10 +12,6 @@ import java.util.List;
 final class AlterConfigsApi {
     private AlterConfigsApi() {}
 
-    static Forwarding.Call<List<AlterConfigs.Result>> call(AlterConfigsRequest request) {
-        return call(request, PolicyVerdicts.withoutPolicies());
-    }
-
     static Forwarding.Call<List<AlterConfigs.Result>> call(AlterConfigsRequest request, PolicyVerdicts policies) {
         ConfigResources resources = new ConfigResources();
         for (var resource : request.resources()) {

@@ -57,10 +57,6 @@ final class CreateTopicsApi {
     /**
      * @param loop knows the configs of topics, which are not kept for those who ask again
      */
-    static Forwarding.Call<List<CreateTopics.Result>> call(CreateTopicsRequest request, ControllerLoop loop) {
-        return call(request, loop, PolicyVerdicts.withoutPolicies());
-    }
-
     static Forwarding.Call<List<CreateTopics.Result>> call(
             CreateTopicsRequest request, ControllerLoop loop, PolicyVerdicts policies) {
         return new Forwarding.Call<>(

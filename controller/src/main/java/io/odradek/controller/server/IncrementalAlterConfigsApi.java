@@ -13,10 +13,6 @@ import java.util.List;
 final class IncrementalAlterConfigsApi {
     private IncrementalAlterConfigsApi() {}
 
-    static Forwarding.Call<List<AlterConfigs.Result>> call(IncrementalAlterConfigsRequest request) {
-        return call(request, PolicyVerdicts.withoutPolicies());
-    }
-
     static Forwarding.Call<List<AlterConfigs.Result>> call(
             IncrementalAlterConfigsRequest request, PolicyVerdicts policies) {
         ConfigResources resources = new ConfigResources();

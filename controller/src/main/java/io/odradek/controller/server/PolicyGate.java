@@ -50,13 +50,6 @@ final class PolicyGate {
         this.configPolicy = plugins.alterConfigPolicy().orElse(null);
     }
 
-    <R> void check(
-            Function<PolicyVerdicts, Call<R>> callWith,
-            Consumer<Call<R>> proceed,
-            Consumer<Answer<Response>> unavailable) {
-        check(ForwardRequest.getDefaultInstance(), callWith, proceed, unavailable);
-    }
-
     /**
      * Calls exactly one of the two consumers.
      *
