@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.odradek.broker.security.LoginSettings;
 import io.odradek.broker.security.PlainMechanism;
+import io.odradek.broker.security.PluginMechanism;
 import io.odradek.broker.security.RenewedMechanism;
 import io.odradek.broker.security.SaslMechanism;
 import io.odradek.wire.api.ApiKey;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +175,17 @@ final class AuthenticationTest {
                 "its authentication by PLAIN failed: it was User:anna before, and is User:otto now",
                 authentication.refusal());
         assertEquals("User:anna", authentication.principal());
+    }
+
+    @Test
+    void reauthenticationCannotChangeTheMechanism() {
+        SaslMechanism other = new PluginMechanism("OAUTHBEARER", () -> _ -> new CompletableFuture<>());
+        var both = new Authentication(LoginSettings.of(List.of(PLAIN, other)), () -> Instant.EPOCH, transport);
+        assertEquals(ErrorCode.NONE.code(), logIn(both, RIGHT).errorCode());
+        assertEquals(
+                ErrorCode.ILLEGAL_SASL_STATE.code(),
+                both.choose(new SaslHandshakeRequest("OAUTHBEARER"), (short) 1).errorCode());
+        assertFalse(both.refusal().isEmpty());
     }
 
     private static SaslAuthenticateResponse logIn(Authentication at, String message) {
