@@ -4,12 +4,14 @@ import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
+import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
@@ -64,7 +66,7 @@ public final class ControlTls {
         return ring;
     }
 
-    private Contexts contexts(Keys keys) throws IOException {
+    private Contexts contexts(Keys keys) throws GeneralSecurityException, IOException {
         if (settings.asksForCertificates() && keys.trusted().isEmpty()) {
             throw new TlsException(settings.trust().setting()
                     + " is not set: name the file with the certificates that sign those of the nodes");
@@ -79,8 +81,12 @@ public final class ControlTls {
         return new Contexts(settings.accepts() ? server(keys) : null, connecting.build());
     }
 
-    private SslContext server(Keys keys) throws IOException {
-        return configure(SslContextBuilder.forServer(keys.privateKey(), keys.certificates()), keys)
+    private SslContext server(Keys keys) throws GeneralSecurityException, IOException {
+        SslContextBuilder builder = provider == SslProvider.JDK
+                ? SslContextBuilder.forServer(keys.privateKey(), keys.certificates())
+                : SslContextBuilder.forServer(
+                        new OpenSslCachingX509KeyManagerFactory(Sha1Guard.keyManagers(keys, offer.policy())));
+        return configure(builder, keys)
                 .clientAuth(ClientAuth.valueOf(settings.clientAuth().name()))
                 .protocols(offer.protocols())
                 .build();

@@ -4,6 +4,7 @@ import java.security.GeneralSecurityException;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
@@ -22,6 +23,7 @@ record JdkPolicy(
         List<String> protocols, List<String> supportedSuites, List<String> defaultSuites, List<String> disabled) {
     /**
      * Entries that also hold under BoringSSL: they remove protocols or suites, or name something that it never negotiates.
+     * {@link Sha1Guard} takes care of the entries for SHA-1 signatures.
      */
     private static final Pattern HOLDS_UNDER_BORINGSSL = Pattern.compile(
             String.join(
@@ -61,6 +63,11 @@ record JdkPolicy(
 
     private static List<String> withoutSignals(String[] suites) {
         return Arrays.stream(suites).filter(suite -> !suite.endsWith("_SCSV")).toList();
+    }
+
+    boolean disablesSha1Signatures() {
+        return disabled.stream()
+                .anyMatch(entry -> entry.toLowerCase(Locale.ROOT).contains("_sha1 usage"));
     }
 
     /** False if an entry restricts key exchange groups, signatures or key sizes, or is unknown here. */

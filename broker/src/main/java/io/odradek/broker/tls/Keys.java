@@ -150,6 +150,15 @@ record Keys(Files files, @Nullable PrivateKey key, List<X509Certificate> chain, 
         return store;
     }
 
+    /** The key and its chain, with an empty password. */
+    KeyStore inMemoryStore() throws GeneralSecurityException, IOException {
+        // PKCS12 would derive a key from the password for every handshake.
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("own", privateKey(), new char[0], certificates());
+        return store;
+    }
+
     /** For the libraries that want an array. */
     X509Certificate[] certificates() {
         return chain.toArray(X509Certificate[]::new);

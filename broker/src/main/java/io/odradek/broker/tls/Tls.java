@@ -2,6 +2,7 @@ package io.odradek.broker.tls;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -9,6 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,10 +81,12 @@ public final class Tls {
         return settings.asksForCertificates();
     }
 
-    private Contexts contexts(Keys keys) throws IOException {
-        SslContextBuilder accepting = SslContextBuilder.forServer(keys.privateKey(), keys.certificates())
-                .clientAuth(settings.clientAuth())
-                .protocols(offer.protocols());
+    private Contexts contexts(Keys keys) throws GeneralSecurityException, IOException {
+        SslContextBuilder accepting = isNative()
+                ? SslContextBuilder.forServer(
+                        new OpenSslCachingX509KeyManagerFactory(Sha1Guard.keyManagers(keys, offer.policy())))
+                : SslContextBuilder.forServer(keys.privateKey(), keys.certificates());
+        accepting.clientAuth(settings.clientAuth()).protocols(offer.protocols());
         SslContextBuilder connecting = SslContextBuilder.forClient()
                 .keyManager(keys.privateKey(), keys.certificates())
                 // Netty verifies host names unless it is told not to.

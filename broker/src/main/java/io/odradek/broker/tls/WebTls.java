@@ -3,7 +3,6 @@ package io.odradek.broker.tls;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import io.odradek.log.io.Disk;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
@@ -33,7 +32,7 @@ public final class WebTls extends HttpsConfigurator {
         try {
             return new WebTls(
                     settings.offer(),
-                    new KeyRing<>(settings, disk, WebTls::store),
+                    new KeyRing<>(settings, disk, Keys::inMemoryStore),
                     settings.jsse().random());
         } catch (GeneralSecurityException e) {
             throw Keys.unusable(settings.keys(), e);
@@ -51,14 +50,6 @@ public final class WebTls extends HttpsConfigurator {
         parameters.setProtocols(offer.protocols().toArray(String[]::new));
         parameters.setCipherSuites(offer.suites().toArray(String[]::new));
         connection.setSSLParameters(parameters);
-    }
-
-    private static KeyStore store(Keys keys) throws GeneralSecurityException, IOException {
-        // PKCS12 would derive a key from the password for every handshake.
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        store.setKeyEntry("own", keys.privateKey(), NO_PASSWORD, keys.certificates());
-        return store;
     }
 
     /** The JDK's server keeps its first context, so that one asks the ring at every handshake. */

@@ -1,0 +1,79 @@
+package io.odradek.it;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Ports;
+import io.odradek.it.cluster.ProcessCluster;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** BoringSSL honours the JVM's {@code jdk.tls.disabledAlgorithms}, on Kafka listeners and on the controller listener. */
+@ExtendWith(LogTails.class)
+@SideBySide
+final class DisabledAlgorithmsIT {
+    private static final Path RSA_KEYSTORE = Path.of("../broker/src/test/resources/tls/other.pem");
+
+    // Code points of the IANA registries.
+    private static final String ECDHE_AES_128 = "c02f";
+    private static final String ECDHE_AES_256 = "c030";
+    private static final String RSA_AES_256 = "009d";
+    private static final String RSA_SHA256 = "0401";
+    private static final String RSA_SHA1 = "0201";
+
+    private static final int HANDSHAKE_RECORD = 22;
+
+    @Test
+    void disabledSuitesAndSignaturesAreRefusedAndRsaKeyTransportIsNoDefault(@TempDir Path folder) throws Exception {
+        // Unlike the JDK's own list, this one allows TLS_RSA_*.
+        Path policy = Files.writeString(
+                folder.resolve("java.security"),
+                "jdk.tls.disabledAlgorithms=TLSv1, TLSv1.1, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, rsa_pkcs1_sha1 usage HandshakeSignature\n");
+        int sealed = Ports.freeTen() * 10 + 1;
+        String addresses = "PLAINTEXT://127.0.0.1:{port},SSL://127.0.0.1:" + sealed;
+        try (var cluster = ProcessCluster.start(ClusterSpec.combined("disabled-algorithms", 1)
+                .withEnvironment("KAFKA_OPTS", "-Djava.security.properties=" + policy)
+                .with("listeners", addresses + ",CONTROLLER://127.0.0.1:{controller}")
+                .with("advertised.listeners", addresses)
+                .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,SSL:SSL")
+                .with("ssl.keystore.type", "PEM")
+                .with("ssl.keystore.location", RSA_KEYSTORE.toAbsolutePath().toString())
+                .with("ssl.truststore.type", "PEM")
+                .with("ssl.truststore.location", RSA_KEYSTORE.toAbsolutePath().toString())
+                .with("ssl.endpoint.identification.algorithm", ""))) {
+            assertFalse(Files.readString(cluster.node(1).logFile()).contains("encrypts with the JDK's TLS"));
+            for (int port : new int[] {sealed, cluster.node(1).config().controllerPort()}) {
+                assertTrue(accepts(port, ECDHE_AES_256, RSA_SHA256));
+                assertFalse(accepts(port, ECDHE_AES_128, RSA_SHA256));
+                assertFalse(accepts(port, ECDHE_AES_256, RSA_SHA1));
+                assertFalse(accepts(port, RSA_AES_256, RSA_SHA256));
+            }
+        }
+    }
+
+    /** Sends a TLS 1.2 ClientHello with one suite and one signature algorithm, which this JVM's own policy would forbid. */
+    private static boolean accepts(int port, String suite, String signature) throws IOException {
+        String groups = "000a" + sized(2, sized(2, "0017"));
+        String pointFormats = "000b" + sized(2, sized(1, "00"));
+        String signatures = "000d" + sized(2, sized(2, signature));
+        String hello = "0303" + "5a".repeat(32) + sized(1, "") + sized(2, suite) + sized(1, "00")
+                + sized(2, groups + pointFormats + signatures);
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write(HexFormat.of().parseHex("160303" + sized(2, "01" + sized(3, hello))));
+            return socket.getInputStream().read() == HANDSHAKE_RECORD;
+        }
+    }
+
+    private static String sized(int lengthBytes, String hex) {
+        return HexFormat.of().toHexDigits(hex.length() / 2, 2 * lengthBytes) + hex;
+    }
+}
