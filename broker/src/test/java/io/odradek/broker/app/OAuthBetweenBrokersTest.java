@@ -114,6 +114,24 @@ final class OAuthBetweenBrokersTest {
         }
     }
 
+    @Test
+    void aBrokerJoinsThroughAControllerListenerWithTokens() throws Exception {
+        Map<String, String> properties = properties(1);
+        Path data = directory.resolve("controller-with-tokens");
+        TestNode.format(data, TestNode.CLUSTER_ID, 1);
+        properties.put("log.dirs", data.toString());
+        properties.put(
+                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,OAUTH:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT");
+        properties.put("sasl.mechanism.controller.protocol", "OAUTHBEARER");
+        Map.copyOf(properties)
+                .forEach((key, value) ->
+                        properties.put(key.replace("listener.name.oauth.", "listener.name.controller."), value));
+        try (Node node = TestNode.start(properties);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT")))) {
+            assertEquals(1, admin.describeMetadataQuorum().quorumInfo().get().leaderId());
+        }
+    }
+
     private static double failedLogins(Node node) throws Exception {
         String series = "kafka_server_socket_server_metrics_failed_authentication_total{listener=\"OAUTH\"} ";
         return TestNode.scrape(node)
