@@ -22,13 +22,10 @@ final class AclGenerator {
             new ResourcePattern(ResourceType.TOPIC, "ord", PatternType.PREFIXED),
             new ResourcePattern(ResourceType.TOPIC, "*", PatternType.LITERAL),
             new ResourcePattern(ResourceType.GROUP, "readers", PatternType.LITERAL));
+
+    /** Without DELETE: for a topic that does not exist, Apache Kafka's response does not show whether that is denied. */
     private static final List<AclOperation> OPERATIONS = List.of(
-            AclOperation.READ,
-            AclOperation.WRITE,
-            AclOperation.DESCRIBE,
-            AclOperation.CREATE,
-            AclOperation.DELETE,
-            AclOperation.ALL);
+            AclOperation.READ, AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE, AclOperation.ALL);
 
     private AclGenerator() {}
 
@@ -48,7 +45,7 @@ final class AclGenerator {
         acls.add(new AclBinding(
                 topic, new AccessControlEntry("User:*", "*", AclOperation.DELETE, AclPermissionType.ALLOW)));
         acls.add(new AclBinding(
-                topic, new AccessControlEntry("User:*", "127.0.0.2/31", AclOperation.DELETE, AclPermissionType.DENY)));
+                topic, new AccessControlEntry("User:*", "127.0.0.2/31", AclOperation.ALL, AclPermissionType.DENY)));
         return acls.stream().distinct().toList();
     }
 

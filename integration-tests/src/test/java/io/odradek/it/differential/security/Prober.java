@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateAclsRequest;
@@ -90,13 +89,13 @@ record Prober(Keys keys, Map<String, String> tokens) {
         }
     }
 
-    /** Whether a controller answers without TLS. Odradek's speaks gRPC, and Apache's the Kafka protocol. */
+    /** Whether a controller serves a peer that uses neither TLS nor SASL. Odradek's speaks gRPC, and Apache's the Kafka protocol. */
     static boolean controllerAnswersPlaintext(int port, boolean grpc) {
         try (var connection = new ClientConnection(PLAINTEXT, port)) {
             if (grpc) {
                 return connection.speaksHttp2();
             }
-            connection.call(new ApiVersionsRequestData(), 0);
+            connection.call(Operation.describeAcls(), 3);
             return true;
         } catch (IOException e) {
             return false;

@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Draws a node's listeners, TLS, SASL and authorizer settings from a seed. Every fifth seed also has one mistake. */
+/** Draws a node's listeners, TLS, SASL and authorizer settings from a seed. */
 final class ScenarioGenerator {
     private static final String SECURITY = "org.apache.kafka.common.security.";
     private static final String PLAIN = SECURITY + "plain.PlainLoginModule required";
@@ -21,6 +23,7 @@ final class ScenarioGenerator {
             "listener.name.l1.ssl.keystore.location={keys}/absent",
             "listener.name.l1.ssl.keystore.type=JKS\nlistener.name.l1.ssl.keystore.location={keys}/node.jks\n"
                     + "listener.name.l1.ssl.keystore.password=wrong",
+            "listener.security.protocol.map=CONTROLLER:PLAINTEXT,INTERNAL:PLAINTEXT",
             "ssl.client.auth=true",
             "ssl.principal.mapping.rules=RULE:nonsense",
             "ssl.engine.factory.class=com.example.Absent",
@@ -43,10 +46,16 @@ final class ScenarioGenerator {
     }
 
     static Scenario generate(long seed) {
-        return new ScenarioGenerator(seed).scenario("seed-" + seed, seed % 5 == 0);
+        return new ScenarioGenerator(seed).scenario("seed-" + seed, "");
     }
 
-    private Scenario scenario(String name, boolean withMistake) {
+    /** One scenario for each mistake, always from the same seed. */
+    static Stream<Scenario> withMistakes() {
+        return IntStream.range(0, MISTAKES.size())
+                .mapToObj(i -> new ScenarioGenerator(1).scenario("mistake-" + i, MISTAKES.get(i)));
+    }
+
+    private Scenario scenario(String name, String mistake) {
         stores();
         maybe("ssl.client.auth", "none", "requested", "required");
         maybe(
@@ -68,12 +77,6 @@ final class ScenarioGenerator {
         List<String> listeners = new ArrayList<>();
         protocols.keySet().forEach(listener -> listeners.add(listener + "://127.0.0.1:{ports}" + listeners.size()));
         settings.put("listeners", String.join(",", listeners));
-        String mistake = "";
-        if (withMistake && random.nextInt(MISTAKES.size()) == 0) {
-            protocols.remove("L2");
-        } else if (withMistake) {
-            mistake = MISTAKES.get(random.nextInt(MISTAKES.size()));
-        }
         settings.put("listener.security.protocol.map", join(protocols, ":", ","));
         return new Scenario(
                 name,
@@ -82,7 +85,7 @@ final class ScenarioGenerator {
                 jaas.toString(),
                 disabled.isEmpty() ? "" : "jdk.tls.disabledAlgorithms=SSLv3, TLSv1, TLSv1.1, " + disabled,
                 "",
-                withMistake,
+                !mistake.isEmpty(),
                 AclGenerator.generate(random));
     }
 
@@ -170,7 +173,9 @@ final class ScenarioGenerator {
 
     /** Puts a listener's entries, given by mechanism, into its properties or into the JAAS file. */
     private void jaas(String listener, Map<String, String> entries) {
-        if (random.nextInt(3) == 0) {
+        // Apache Kafka's token validator wants a section to itself.
+        boolean fitsSection = entries.size() == 1 || !entries.containsKey(Client.OAUTHBEARER);
+        if (random.nextInt(3) == 0 && fitsSection) {
             jaas.append("// Listener %s\n%s.KafkaServer {\n  %s\n};\n"
                     .formatted(listener, listener.toLowerCase(Locale.ROOT), String.join("\n  ", entries.values())));
         } else {

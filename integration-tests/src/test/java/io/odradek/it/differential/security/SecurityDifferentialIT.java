@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Odradek starts where Apache Kafka starts, except for the refusals in docs/security.md, and admits the same clients to the same
  * operations. {@code -Dsecurity.seeds=N} runs N seeds from {@code odradek.firstSeed}; {@code -Dsecurity.examples=REGEX} selects
- * examples. The nodes' files stay in {@code target/clusters/security}.
+ * examples and mistakes by name. The nodes' files stay in {@code target/clusters/security}.
  */
 @SideBySide
 final class SecurityDifferentialIT {
@@ -43,11 +43,11 @@ final class SecurityDifferentialIT {
     @TestFactory
     Stream<DynamicTest> bothServersAdmitTheSameClients() throws IOException {
         long firstSeed = Long.getLong("odradek.firstSeed", 1);
-        String examples = System.getProperty("security.examples", "jaas-file|bitnami");
+        String examples = System.getProperty("security.examples", "bitnami|unsigned-tokens");
         return Stream.concat(
                         LongStream.range(firstSeed, firstSeed + Integer.getInteger("security.seeds", 2))
                                 .mapToObj(ScenarioGenerator::generate),
-                        Examples.read().stream()
+                        Stream.concat(Examples.read().stream(), ScenarioGenerator.withMistakes())
                                 .filter(example -> example.name().matches(examples)))
                 .map(scenario -> dynamicTest(scenario.name(), () -> {
                     List<String> differences = compare(scenario);
@@ -70,6 +70,7 @@ final class SecurityDifferentialIT {
                         ? List.of()
                         : List.of("Only Apache Kafka starts. Odradek: " + odradek.output());
             }
+            assertFalse(scenario.hasMistake(), "both servers accept the mistake");
             List<String> differences = new ArrayList<>();
             prepare(scenario, apache, odradek, differences);
             compareClients(scenario, apache, odradek, differences);
@@ -102,7 +103,7 @@ final class SecurityDifferentialIT {
             if (listener.name().equals(Scenario.CONTROLLER)) {
                 if (Prober.controllerAnswersPlaintext(apache.port(listener), false)
                         != Prober.controllerAnswersPlaintext(odradek.port(listener), true)) {
-                    differences.add(listener + ": only one of the controllers answers without TLS");
+                    differences.add(listener + ": only one of the controllers serves a peer without TLS and SASL");
                 }
                 continue;
             }
