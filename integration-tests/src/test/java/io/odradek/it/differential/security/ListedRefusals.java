@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** The keys in the first column of the table of refused settings in docs/security.md. */
 record ListedRefusals(List<String> keys) {
-    private static final String HEADING = "## Settings that are refused";
+    private static final String HEADING = "## What Apache Kafka has, and Odradek has not";
     private static final Pattern KEY = Pattern.compile("`([a-z][a-z.]+)[`=]");
 
     static ListedRefusals read() throws IOException {
