@@ -235,6 +235,32 @@ final class FetchSessionTest {
                 .build();
     }
 
+    // ------------------------------------------------------------------ reads between requests
+
+    /** Another shard reads a new record for the session while none of its requests waits. */
+    private void readAhead() {
+        new Fetch().waitMs(0).from(at(far, 0)).send();
+        broker.append(TOPIC, far);
+    }
+
+    @Test
+    void aRecordThatWasReadAheadIsNotServedAfterDeleteRecords() {
+        readAhead();
+        broker.deleteRecords(TOPIC, far, 1);
+        PartitionData data = new Fetch().waitMs(0).send().partitions().get(far);
+        assertEquals(
+                ErrorCode.OFFSET_OUT_OF_RANGE.code(),
+                Objects.requireNonNull(data).errorCode());
+    }
+
+    @Test
+    void aRecordThatWasReadAheadWaitsForANewDeliveryDelay() {
+        broker.configuredTopic(TOPIC, "message.timestamp.type", "LogAppendTime");
+        readAhead();
+        broker.configuredTopic(TOPIC, "delivery.delay.ms", "60000");
+        assertEquals(List.of(), new Fetch().waitMs(0).send().batches().getOrDefault(far, List.of()));
+    }
+
     // ------------------------------------------------------------------ epochs
 
     @Test

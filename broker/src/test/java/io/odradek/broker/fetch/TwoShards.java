@@ -13,6 +13,7 @@ import io.odradek.broker.replica.ReplicaGround;
 import io.odradek.broker.replica.ReplicaService;
 import io.odradek.broker.replica.ReplicaSettings;
 import io.odradek.broker.replica.partition.AppendBatch;
+import io.odradek.broker.replica.partition.DeletionSink;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.BrokerImage;
@@ -156,6 +157,13 @@ final class TwoShards {
         publish(records);
     }
 
+    /** Makes this the cluster's topic, with one replica and one config. */
+    void configuredTopic(String name, String key, String value) {
+        List<MetadataRecord> records = records(List.of(1), List.of(1), name);
+        records.add(ImageRecords.config(ConfigResource.topic(name), key, value));
+        publish(records);
+    }
+
     private List<MetadataRecord> records(List<Integer> replicas, List<Integer> isr, String... names) {
         partitionEpoch++;
         List<MetadataRecord> records = new ArrayList<>();
@@ -231,6 +239,14 @@ final class TwoShards {
         int owner = shards.indexOf(id(topic), partition);
         shards.shard(owner).execute(() -> service.replicas(owner).append(batch));
         return bytes;
+    }
+
+    void deleteRecords(String topic, int partition, long before) {
+        int owner = shards.indexOf(id(topic), partition);
+        var key = new PartitionKey(id(topic), partition);
+        DeletionSink confirmed = (_, error, _) -> assertEquals(ErrorCode.NONE, error);
+        shards.shard(owner).execute(() -> service.replicas(owner).deleteRecords(key, before, 0, confirmed));
+        run();
     }
 
     /** Everything that can happen now does. */

@@ -47,12 +47,15 @@ final class DeliveryDelay {
         this.due = due;
     }
 
-    void set(long newDelayMs) {
-        if (newDelayMs != delayMs) {
-            delayMs = newDelayMs;
-            close();
-            due.run();
+    /** Returns whether the delay changed. */
+    boolean set(long newDelayMs) {
+        if (newDelayMs == delayMs) {
+            return false;
         }
+        delayMs = newDelayMs;
+        close();
+        due.run();
+        return true;
     }
 
     /** Up to where a consumer may read that otherwise might up to {@code limit}, which is committed. */

@@ -142,6 +142,9 @@ public final class FetchWatch {
     /** There is something to read, and an I/O thread brings it. */
     boolean bringing;
 
+    /** The session may hold a read that was made before its client asked for it. */
+    boolean readAhead;
+
     private @Nullable Impatience impatience;
 
     /**

@@ -441,7 +441,9 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
 
     /** How long after its append consumers see a record. */
     public void delay(long delayMs) {
-        delay.set(delayMs);
+        if (delay.set(delayMs)) {
+            watches.invalidateReadAhead();
+        }
     }
 
     @Override
@@ -547,6 +549,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         }
         shard.disk().delete(access, log.advanceLogStart(start, shard.wallClockMs()));
         upkeep.checkpoints().queue(this);
+        watches.invalidateReadAhead();
         if (replica.isLeader()) {
             watches.tellOffsets();
         }

@@ -73,8 +73,22 @@ final class Watches {
     private void tellWithRead(FetchWatch watch, FetchWatch.Order armed) {
         try {
             turn.tell(watch.subscriber(), new FetchWatch.News.ToRead(watch, host.read(armed)));
+            watch.readAhead = true;
         } catch (ColdRead cold) {
             tellOnceBrought(watch, cold);
+        }
+    }
+
+    /**
+     * Discards what was read ahead for consumers' sessions. A session keeps such a read until its client's next request, which must not
+     * get records that a new log start offset or delivery delay hides.
+     */
+    void invalidateReadAhead() {
+        for (FetchWatch watch : watches) {
+            if (watch.readAhead && !watch.isFollower()) {
+                watch.readAhead = false;
+                turn.tell(watch.subscriber(), new FetchWatch.News.ToRead(watch, null));
+            }
         }
     }
 
@@ -230,6 +244,7 @@ final class Watches {
 
     /** Whatever they wait for, this replica will not bring it. */
     void fireAll() {
+        invalidateReadAhead();
         for (FetchWatch watch : List.copyOf(watches)) {
             letGo(watch);
             if (watch.armedWith != null || watch.subscriber().mindsRoles()) {
