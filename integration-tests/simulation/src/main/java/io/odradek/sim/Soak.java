@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Seed after seed, on some threads, each run on one of them. Thread-safe where it is shared. */
 public final class Soak {
     /** Between two words about how far it has come. */
-    private static final int NEWS_EVERY = 500;
+    private static final int NEWS_EVERY = 100;
 
     private final long from;
     private final long seeds;

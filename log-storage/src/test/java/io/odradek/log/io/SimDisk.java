@@ -50,6 +50,7 @@ public final class SimDisk implements Disk {
     private record NameChange(Path directory, Map<Path, @Nullable Object> names) {}
 
     private static final int NAME_MAX = 255;
+    private static final Path ROOT = Path.of("/");
     private static final Object DIRECTORY = "directory";
 
     private final RandomGenerator random;
@@ -66,7 +67,7 @@ public final class SimDisk implements Disk {
     private int generation;
     private int inodes;
     private Consumer<Path> coldReads = _ -> {};
-    private final Map<Path, Integer> openFiles = new TreeMap<>();
+    private final Map<Path, Integer> openFiles = new HashMap<>();
 
     public SimDisk(RandomGenerator random) {
         this.random = random;
@@ -306,12 +307,19 @@ public final class SimDisk implements Disk {
             throw new NotDirectoryException(directory.toString());
         }
         List<Path> found = new ArrayList<>();
-        for (Path path : names.keySet()) {
-            if (key.equals(path.getParent())) {
+        for (Path path : below(key)) {
+            if (path.getNameCount() == key.getNameCount() + 1) {
                 found.add(directory.resolve(path.getFileName()));
             }
         }
         return found;
+    }
+
+    /** All descendants of a directory. Paths sort by their bytes, and '0' follows '/'. */
+    private Set<Path> below(Path key) {
+        return isRoot(key)
+                ? names.keySet()
+                : names.subMap(key.resolve("\u0001"), Path.of(key + "0")).keySet();
     }
 
     @Override
@@ -380,7 +388,7 @@ public final class SimDisk implements Disk {
         Path key = key(path);
         Object node = names.get(key);
         if (node != null) {
-            if (node == DIRECTORY && names.keySet().stream().anyMatch(p -> key.equals(p.getParent()))) {
+            if (node == DIRECTORY && !below(key).isEmpty()) {
                 throw new DirectoryNotEmptyException(path.toString());
             }
             change(parent(key), key, null);
@@ -394,15 +402,15 @@ public final class SimDisk implements Disk {
         crashIfDown(directory);
         Path key = key(directory);
         requireDirectory(key);
-        List<NameChange> rest = new ArrayList<>();
-        for (NameChange change : unsynced) {
-            if (change.directory.equals(key)) {
+        // A path caches its hash, and most unsynced changes belong to other directories.
+        int hash = key.hashCode();
+        unsynced.removeIf(change -> {
+            boolean synced = change.directory.hashCode() == hash && change.directory.equals(key);
+            if (synced) {
                 apply(platterNames, change);
-            } else {
-                rest.add(change);
             }
-        }
-        unsynced = rest;
+            return synced;
+        });
     }
 
     @Override
@@ -512,10 +520,10 @@ public final class SimDisk implements Disk {
 
     private static Path parent(Path path) {
         Path parent = path.getParent();
-        return parent == null ? Path.of("/") : parent;
+        return parent == null ? ROOT : parent;
     }
 
     private static Path key(Path path) {
-        return Path.of("/").resolve(path).normalize();
+        return ROOT.resolve(path).normalize();
     }
 }

@@ -34,9 +34,9 @@ final class Holdings {
             "io.odradek.controller.image.",
             "io.odradek.broker.config.");
 
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+    private static final ClassValue<List<NamedField>> FIELDS = new ClassValue<>() {
         @Override
-        protected List<Field> computeValue(Class<?> type) {
+        protected List<NamedField> computeValue(Class<?> type) {
             return fieldsOf(type);
         }
     };
@@ -47,6 +47,8 @@ final class Holdings {
             return isProduct(type);
         }
     };
+
+    private record NamedField(Field field, String name) {}
 
     private record Place(
             Object thing, String name, @Nullable Place in) {
@@ -151,11 +153,11 @@ final class Holdings {
     }
 
     private void fields(Place place) {
-        for (Field field : FIELDS.get(place.thing.getClass())) {
+        for (NamedField named : FIELDS.get(place.thing.getClass())) {
             try {
-                Object value = field.get(place.thing);
+                Object value = named.field.get(place.thing);
                 if (value != null) {
-                    reach(value, name(field), place);
+                    reach(value, named.name, place);
                 }
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(e);
@@ -170,13 +172,13 @@ final class Holdings {
         return lambda < 0 ? owner + "." + field.getName() : "a lambda of " + owner.substring(0, lambda);
     }
 
-    private static List<Field> fieldsOf(Class<?> type) {
-        List<Field> fields = new ArrayList<>();
+    private static List<NamedField> fieldsOf(Class<?> type) {
+        List<NamedField> fields = new ArrayList<>();
         for (Class<?> at = type; at != null && isProduct(at); at = at.getSuperclass()) {
             for (Field field : at.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
                     field.setAccessible(true);
-                    fields.add(field);
+                    fields.add(new NamedField(field, name(field)));
                 }
             }
         }
