@@ -101,7 +101,9 @@ final class FetchSession implements FetchWatch.Subscriber {
         if (call.byTopicId() != byTopicId) {
             return ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
         }
-        if (call.readsCommitted() != readsCommitted || !isFounder(call.context())) {
+        if (call.readsCommitted() != readsCommitted
+                || (call.follower() >= 0) != isFollower()
+                || !isFounder(call.context())) {
             return ErrorCode.FETCH_SESSION_ID_NOT_FOUND; // It begins a session that fits.
         }
         nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
@@ -112,6 +114,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
     private boolean isFounder(RequestContext context) {
         return context.principal().equals(founder.principal())
+                && context.clientHost().equals(founder.clientHost())
                 && (isFollower() || context.judgedBy() == founder.judgedBy());
     }
 

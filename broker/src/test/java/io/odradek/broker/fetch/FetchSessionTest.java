@@ -123,11 +123,17 @@ final class FetchSessionTest {
         private int bytesMax = ROOM;
         private short version = 12;
         private String principal = "User:ANONYMOUS";
+        private String host = "127.0.0.1";
         private @Nullable Object acls;
 
         Fetch by(String who, Object judgedBy) {
             principal = who;
             acls = judgedBy;
+            return this;
+        }
+
+        Fetch host(String address) {
+            host = address;
             return this;
         }
 
@@ -181,7 +187,7 @@ final class FetchSessionTest {
             RequestContext context = new RequestContext(
                     version,
                     "client",
-                    "127.0.0.1",
+                    host,
                     principal,
                     false,
                     "PLAINTEXT",
@@ -275,6 +281,20 @@ final class FetchSessionTest {
                 session().advance(new Fetch().epoch(1).call(new Asked(), false)),
                 "a request that came twice");
         assertEquals(ErrorCode.NONE, session().advance(new Fetch().epoch(2).call(new Asked(), false)));
+    }
+
+    /** ACLs can depend on the address, and a follower's session skips the check for Read. */
+    @Test
+    void aSessionIsNotContinuedFromAnotherAddressOrInAnotherRole() {
+        new Fetch().follower().waitMs(0).from(at(a, 0)).send();
+        for (Fetch other : List.of(new Fetch().follower().host("127.0.0.2"), new Fetch())) {
+            assertEquals(
+                    ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
+                    session().advance(other.epoch(1).call(new Asked(), false)));
+        }
+        assertEquals(
+                ErrorCode.NONE,
+                session().advance(new Fetch().follower().epoch(1).call(new Asked(), false)));
     }
 
     /** A request names what is new to the session: the rest was judged by these ACLs, for this client. */
