@@ -108,6 +108,10 @@ public final class Repacking {
         RecordBatchView plain = assemble(view, Compression.NONE, records);
         BatchProblem problem = validator.checkProduced(plain, plain.sizeInBytes(), rules, nowMs);
         if (problem == null) {
+            if (rules.timestampType() == TimestampType.LOG_APPEND_TIME) {
+                // The append stamps the batch. The topic may use CreateTime by then, and would refuse this stamp.
+                plain.setMaxTimestamp(view.timestampType(), view.maxTimestamp());
+            }
             @Nullable Compression codec = packing.codec();
             if (codec == null) {
                 out.put(isUndated(view, rules) ? dated(plain.maxTimestamp()) : view.slice());

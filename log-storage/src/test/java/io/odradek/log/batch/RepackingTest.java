@@ -61,6 +61,17 @@ final class RepackingTest {
                 .problem();
     }
 
+    @Test
+    void aRecompressedBatchIsStillValidIfTheTopicSwitchesToCreateTime() {
+        var appendTime = new BatchRules(1 << 20, TimestampType.LOG_APPEND_TIME, Long.MAX_VALUE, 1000, false);
+        for (Compression wanted : List.of(Compression.NONE, Compression.LZ4)) {
+            ByteBuffer stored = packed(batch(Compression.GZIP), appendTime, new Packing(wanted));
+            RecordBatchView view = new RecordBatchView().wrap(stored, 0);
+            assertNull(new BatchValidator().checkProduced(view, view.sizeInBytes(), RULES, 1000));
+            assertEquals(30, view.maxTimestamp());
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void everyCodecBecomesEveryOtherAndTheRecordsStay(Compression sent) {
