@@ -241,7 +241,13 @@ class DataPathTest {
                     .build();
             assertEquals(
                     ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.code(),
-                    send(client, id, 0, -1, gap).errorCode());
+                    send(client, id, 0, -1, gap.duplicate()).errorCode());
+
+            cluster().broker(1).replicas().countedOn(_ -> false);
+            assertEquals(
+                    ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
+                    send(client, id, 0, -1, gap).errorCode(),
+                    "a leader that may be deposed cannot know that batches are missing");
         }
     }
 

@@ -12,6 +12,7 @@ import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.ColdRead;
 import io.odradek.log.io.Impatience;
@@ -316,6 +317,14 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
                 }
                 case AppendOutcome.Duplicate(long first, long last, long timeMs) ->
                     acks.await(batch, item.index(), first, last, timeMs);
+                case AppendOutcome.Rejected rejected
+                when rejected.reason() == RejectReason.OUT_OF_ORDER_SEQUENCE
+                        && !shard.brokers().countOnThisOne() -> {
+                    // The missing batches may be on a newer leader, and a sequence gap is fatal to some clients.
+                    traffic.refused(
+                            ErrorCode.NOT_LEADER_OR_FOLLOWER, item.records().remaining());
+                    batch.answer(item.index(), AppendAnswer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
+                }
                 case AppendOutcome.Rejected rejected -> {
                     traffic.refused(
                             Rejections.code(rejected.reason()), item.records().remaining());
