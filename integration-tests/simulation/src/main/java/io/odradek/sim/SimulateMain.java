@@ -36,6 +36,9 @@ public final class SimulateMain implements Callable<Integer> {
             description = "One of three nodes gets a fault that is never repaired: the others must serve within 15 s.")
     private boolean liveness;
 
+    @Option(names = "--mixed", description = "Skips the seeds without the mixed workload, which are two in three.")
+    private boolean mixed;
+
     @Option(names = "--seeds", description = "How many; default ${DEFAULT-VALUE}.")
     private long seeds = 300;
 
@@ -95,13 +98,15 @@ public final class SimulateMain implements Callable<Integer> {
         }
         if (replay == -1) {
             Soak soak = new Soak(
-                            from,
-                            seeds,
-                            keepGoing,
-                            failure -> System.out.println(inBrief(failure)),
-                            run -> System.err.printf("%,d seeds so far%n", run))
-                    .run(threads);
-            System.out.println(soak.report());
+                    from,
+                    seeds,
+                    keepGoing,
+                    failure -> System.out.println(inBrief(failure)),
+                    run -> System.err.printf("%,d seeds so far%n", run));
+            if (mixed) {
+                soak.onlyMixed();
+            }
+            System.out.println(soak.run(threads).report());
             return soak.failed() ? 1 : 0;
         }
         return minimise ? smaller() : again();

@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import io.odradek.sim.mixed.client.MixedPlan;
 import io.odradek.sim.mixed.model.FeatureCoverage;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class Soak {
     private final Map<String, Long> operations = new TreeMap<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final FeatureCoverage coverage = new FeatureCoverage();
+    private boolean onlyMixed;
     private long run;
     private long virtualNanos;
     private long acknowledged;
@@ -41,6 +43,11 @@ public final class Soak {
         this.found = found;
         this.progress = progress;
         this.next = new AtomicLong(from);
+    }
+
+    /** Skips the seeds without the mixed workload. Call it before {@link #run}. */
+    public void onlyMixed() {
+        onlyMixed = true;
     }
 
     /** Runs them all, or to the first failure. */
@@ -61,6 +68,9 @@ public final class Soak {
         for (long seed = next.getAndIncrement();
                 seed < from + seeds && (keepGoing || !failed());
                 seed = next.getAndIncrement()) {
+            if (onlyMixed && MixedPlan.of(seed).isEmpty()) {
+                continue;
+            }
             Simulation.@Nullable Result result = null;
             @Nullable ClusterFailure failure = null;
             try {
