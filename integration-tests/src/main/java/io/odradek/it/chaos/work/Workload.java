@@ -45,8 +45,10 @@ public final class Workload implements AutoCloseable {
                 Map.of("compression.type", "zstd", "request.timeout.ms", "1500", "delivery.timeout.ms", "4000"));
         reader("reader", false, seed);
         reader("restless-reader", true, seed + 1);
-        group("classic-group", "classic", seed + 2);
-        group("consumer-group", "consumer", seed + 10);
+        // Each new coordinator waits one session timeout for members that have gone. At the default of 45 s the next
+        // fault comes first, and the group never completes a rebalance.
+        group("classic-group", Map.of("group.protocol", "classic", "session.timeout.ms", "10000"), seed + 2);
+        group("consumer-group", Map.of("group.protocol", "consumer"), seed + 10);
         churn = new TopicChurn("churn", ground.client(Map.of()), recorder);
         mixed = new MixedSizes(ground.client(Map.of()), seed + 20, recorder);
         copying = new Copying(ground, seed + 30, recorder);
@@ -71,19 +73,13 @@ public final class Workload implements AutoCloseable {
         readers.add(new SteadyReader(name, ground.client(Map.of()), steady(), restless, seed, recorder));
     }
 
-    private void group(String name, String protocol, long seed) {
+    private void group(String name, Map<String, Object> settings, long seed) {
         Group group = recorder.group(name);
         Progress progress = new Progress();
         groups.put(name, progress);
         for (int seat = 1; seat <= 2; seat++) {
             seats.add(new GroupSeat(
-                    name + "/" + seat,
-                    ground.client(Map.of("group.protocol", protocol)),
-                    TOPIC,
-                    group,
-                    progress,
-                    seed + seat,
-                    recorder));
+                    name + "/" + seat, ground.client(settings), TOPIC, group, progress, seed + seat, recorder));
         }
     }
 
