@@ -38,7 +38,7 @@ final class JournalReplay {
         return isDue() && journal != null && !journal.hasFile();
     }
 
-    /** Writes what the journal has behind the segment's last whole batch, where its file ends; false if that is nothing. */
+    /** Writes what the journal has behind the segment's last whole batch, over any torn bytes; false if that is nothing. */
     boolean extend(Segment segment) throws IOException {
         Journal journal = parts.ticket.journal();
         if (journal == null) {
@@ -46,16 +46,18 @@ final class JournalReplay {
         }
         int end = segment.sizeInBytes();
         DiskFile file = segment.sharedFile().file();
+        boolean[] written = {false};
         for (long ticket : tickets) {
             journal.replay(ticket, segment.baseOffset(), end, (bytes, position) -> {
                 if (position == end && !continues(segment, bytes)) {
                     return false;
                 }
                 file.write(bytes, position);
+                written[0] = true;
                 return true;
             });
         }
-        return isDue() && segment.fileSize() > end;
+        return written[0];
     }
 
     /** Whether the journal has later bytes of the segment, but not those that would connect them. */

@@ -20,7 +20,7 @@ import org.slf4j.event.Level;
 /**
  * Opens a log's files and brings them to a state that can be trusted. After a clean shutdown that
  * reads a few kilobytes. Otherwise everything from the recovery point on is read and its checksums
- * are computed; a torn end is cut and given what the journal has ({@link JournalReplay}), a damaged
+ * are computed; torn writes are restored from the journal ({@link JournalReplay}) or truncated, a damaged
  * middle is refused ({@link DamageReport}).
  *
  * <p>Whatever suggests that acknowledged records are missing is recorded in {@link LogIntegrity}.
@@ -308,19 +308,22 @@ final class LogRecovery {
             SegmentChecksums.read(disk, directory, segment.baseOffset()).verifyFirstBatch(parts.integrity);
             int sizeFound = segment.fileSize();
             DamageReport damage = scan.run(segment);
-            boolean plain = damage == null || damage.isPlainTornWrite();
-            cut |= cutTornEnd(segment, damage);
+            if (damage != null) {
+                damage.refuseUnlessTorn(laterSegments(segment));
+            }
+            // Before anything is truncated: a hole that the journal fills says nothing against the batches behind it.
             Long next = bases.higher(segment.baseOffset());
             if ((next == null || segment.nextOffset() < next) && replay.extend(segment)) {
                 long lostFrom = segment.nextOffset();
                 damage = scan.run(segment);
-                cut |= cutTornEnd(segment, damage);
                 LOG.info(
                         "{}: offsets {} to {} are back from the journal",
                         directory,
                         lostFrom,
                         segment.nextOffset() - 1);
             }
+            boolean plain = damage == null || damage.isPlainTornWrite();
+            cut |= cutTornEnd(segment, damage);
             if (segment.sizeInBytes() < sizeFound) {
                 parts.integrity.note(
                         plain ? LogCondition.TORN : LogCondition.SUSPECT,

@@ -26,6 +26,8 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Logs that share the journal of their directory. {@link CrashTest} cuts the power under one of them. */
 final class JournalTest {
@@ -132,6 +134,29 @@ final class JournalTest {
         long syncs = sim.operations(SimDisk.Operation.SYNC);
         assertEquals(100, appendToAll(100));
         assertEquals(syncs + 1, sim.operations(SimDisk.Operation.SYNC));
+        assertAllSurvivesAPowerCut();
+    }
+
+    /** A power cut leaves such holes, because the journal stands in for the segment's fsync. */
+    @ParameterizedTest
+    @CsvSource({"0, UNVERIFIED, 6", "100, TORN, 5"})
+    void aHoleThatTheJournalFillsDoesNotMakeALogSuspect(int tornBytes, LogCondition condition, long end)
+            throws IOException {
+        startWritten(1, LARGE);
+        for (int i = 0; i < 3; i++) {
+            assertEquals(1, appendToAll(1000));
+        }
+        for (int unflushed = 0; unflushed < 2; unflushed++) {
+            logs.getFirst().appendAsLeader(Batches.of(1, value(0, 1000)), 1, 0);
+        }
+        sim.kill();
+        try (DiskFile file = disk.open(segment(0), Disk.Mode.READ_WRITE)) {
+            file.write(ByteBuffer.allocate(512), 1536);
+            file.truncate(file.size() - tornBytes);
+        }
+        start(1, LARGE);
+        assertEquals(condition, logs.getFirst().integrity().condition());
+        assertEquals(end, logs.getFirst().logEndOffset());
         assertAllSurvivesAPowerCut();
     }
 
