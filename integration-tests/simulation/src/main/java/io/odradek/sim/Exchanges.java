@@ -204,6 +204,7 @@ final class Exchanges {
             return;
         }
         int next = atWork ? 0 : looks + 1;
+        it.destroyed &= !isOnlyWitness(it);
         if (atWork) {
             // Not in its way.
         } else if (it.host.isUp() && isNeedless(it)) {
@@ -240,10 +241,22 @@ final class Exchanges {
     }
 
     private boolean needsShelf(Out it, String topic, PartitionImage p) {
+        return otherHolders(it, p).allMatch(host -> hasQuarantinedTail(host, topic + "-" + p.partition()));
+    }
+
+    /** Whether a partition has no leader because all its other copies have a torn write that looks like corruption. */
+    private boolean isOnlyWitness(Out it) {
+        return metadata().stream()
+                .flatMap(image -> image.topics().values().stream())
+                .anyMatch(topic -> topic.partitions().stream()
+                        .anyMatch(p -> p.leader() == PartitionImage.NO_LEADER
+                                && otherHolders(it, p).findAny().isPresent()
+                                && needsShelf(it, topic.name(), p)));
+    }
+
+    private Stream<SimHost> otherHolders(Out it, PartitionImage p) {
         List<Integer> holders = p.eligibleLeaderReplicas().isEmpty() ? p.lastKnownElr() : p.eligibleLeaderReplicas();
-        return brokers.stream()
-                .filter(host -> host != it.host && holders.contains(host.id()))
-                .allMatch(host -> hasQuarantinedTail(host, topic + "-" + p.partition()));
+        return brokers.stream().filter(host -> host != it.host && holders.contains(host.id()));
     }
 
     /** A power cut left whole batches after a hole. Only another copy can show that this was not corruption. */
