@@ -2,6 +2,7 @@ package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
@@ -12,6 +13,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +50,7 @@ final class DisabledAlgorithmsIT {
                 .with("ssl.keystore.location", RSA_KEYSTORE.toAbsolutePath().toString())
                 .with("ssl.truststore.type", "PEM")
                 .with("ssl.truststore.location", RSA_KEYSTORE.toAbsolutePath().toString())
+                .with("ssl.client.auth", "required")
                 .with("ssl.endpoint.identification.algorithm", ""))) {
             assertFalse(Files.readString(cluster.node(1).logFile()).contains("encrypts with the JDK's TLS"));
             for (int port : new int[] {sealed, cluster.node(1).config().controllerPort()}) {
@@ -55,6 +58,8 @@ final class DisabledAlgorithmsIT {
                 assertFalse(accepts(port, ECDHE_AES_128, RSA_SHA256));
                 assertFalse(accepts(port, ECDHE_AES_256, RSA_SHA1));
                 assertFalse(accepts(port, RSA_AES_256, RSA_SHA256));
+                assertTrue(completesHandshake(port, "RSA+SHA256"));
+                assertFalse(completesHandshake(port, "RSA+SHA1"));
             }
         }
     }
@@ -71,6 +76,25 @@ final class DisabledAlgorithmsIT {
             socket.getOutputStream().write(HexFormat.of().parseHex("160303" + sized(2, "01" + sized(3, hello))));
             return socket.getInputStream().read() == HANDSHAKE_RECORD;
         }
+    }
+
+    /** OpenSSL presents a trusted certificate over TLS 1.2, and signs with {@code signature}. */
+    private static boolean completesHandshake(int port, String signature) throws IOException, InterruptedException {
+        String command =
+                "openssl s_client -connect 127.0.0.1:%d -tls1_2 -cipher ALL:@SECLEVEL=0 -client_sigalgs %s -cert %s"
+                        .formatted(port, signature, RSA_KEYSTORE);
+        Process client;
+        try {
+            client = new ProcessBuilder(command.split(" "))
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException e) {
+            return abort("openssl is not installed");
+        }
+        client.getOutputStream().close();
+        assertTrue(client.waitFor(30, TimeUnit.SECONDS));
+        return client.exitValue() == 0;
     }
 
     private static String sized(int lengthBytes, String hex) {

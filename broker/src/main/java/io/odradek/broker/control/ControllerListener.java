@@ -61,6 +61,9 @@ public record ControllerListener(
         var _ = channel.closeFuture().addListener(_ -> caps.remove(address));
         List<ChannelHandler> handlers = new ArrayList<>();
         if (tls != null) {
+            if (tls.needsSignatureScan()) {
+                handlers.add(new PeerSignatureFilter());
+            }
             handlers.add(
                     admission.allowsPlaintext()
                             ? new OptionalSslHandler(tls.accepting())

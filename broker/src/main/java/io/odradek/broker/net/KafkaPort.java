@@ -303,6 +303,9 @@ public final class KafkaPort implements AutoCloseable {
             Residence residence = new Residence(shards.of(channel.eventLoop()), tls != null);
             Connection connection = new Connection(context, peer, dispatcher, residence, logins);
             if (tls != null) {
+                if (tls.needsSignatureScan()) {
+                    channel.pipeline().addLast(new ClientSignatureFilter());
+                }
                 channel.pipeline()
                         .addLast(
                                 tls.accept(channel.alloc()),

@@ -61,6 +61,13 @@ public final class ControlTls {
         return ring.current().connecting.newHandler(allocator, host, port);
     }
 
+    /** Whether incoming handshakes must pass a {@link ClientSignatureScanner}. */
+    public boolean needsSignatureScan() {
+        return provider != SslProvider.JDK
+                && settings.clientAuth() != io.netty.handler.ssl.ClientAuth.NONE
+                && offer.policy().disablesSha1Signatures();
+    }
+
     /** Which keys it uses, and whom a certificate makes of its owner. */
     public KeyRing<?> keys() {
         return ring;

@@ -23,7 +23,7 @@ record JdkPolicy(
         List<String> protocols, List<String> supportedSuites, List<String> defaultSuites, List<String> disabled) {
     /**
      * Entries that also hold under BoringSSL: they remove protocols or suites, or name something that it never negotiates.
-     * {@link Sha1Guard} takes care of the entries for SHA-1 signatures.
+     * {@link Sha1Guard} and {@link ClientSignatureScanner} take care of the entries for SHA-1 signatures.
      */
     private static final Pattern HOLDS_UNDER_BORINGSSL = Pattern.compile(
             String.join(

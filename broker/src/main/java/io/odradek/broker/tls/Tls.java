@@ -1,6 +1,7 @@
 package io.odradek.broker.tls;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.OpenSslContextOption;
@@ -64,6 +65,13 @@ public final class Tls {
     /** For a connection to another broker. */
     public SslHandler connect(ByteBufAllocator allocator, String host, int port) {
         return ring.current().connecting.newHandler(allocator, host, port);
+    }
+
+    /** Whether incoming handshakes must pass a {@link ClientSignatureScanner}. */
+    public boolean needsSignatureScan() {
+        return provider != SslProvider.JDK
+                && settings.clientAuth() != ClientAuth.NONE
+                && offer.policy().disablesSha1Signatures();
     }
 
     /** Which keys it uses, and whom a certificate makes of its owner. */
