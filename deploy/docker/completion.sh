@@ -67,11 +67,25 @@ complete_client_listeners() {
   fi
   if [ -n "${KAFKA_CREATE_TOPICS:-}" ]; then
     # For create-topics.sh: what is advertised to others may not be reached from here.
-    if is_secured; then remark 'KAFKA_CREATE_TOPICS opens a PLAINTEXT listener on 127.0.0.1; ACLs apply to it as User:ANONYMOUS.'; fi
+    if is_secured && ! allows_plaintext_clients; then
+      refuse 'KAFKA_CREATE_TOPICS needs a PLAINTEXT listener on 127.0.0.1, but all client listeners use TLS or SASL. Create the topics with kafka-topics.sh, or add TOPICS:PLAINTEXT to KAFKA_LISTENER_SECURITY_PROTOCOL_MAP.'
+    fi
     open_listener TOPICS 127.0.0.1 19092
     map_as_plaintext TOPICS
     advertised+=${advertised:+,${listeners##*,}}
   fi
+}
+
+# Whether a client listener, or that of KAFKA_CREATE_TOPICS, is configured as PLAINTEXT.
+allows_plaintext_clients() {
+  local controllers listener
+  get_list controller.listener.names; controllers=${REPLY:-CONTROLLER}
+  for listener in TOPICS ${listeners//,/ }; do
+    listener=${listener%%://*}
+    protocol_of "$listener"
+    if [[ $REPLY == PLAINTEXT && ,${controllers^^}, != *,"${listener^^}",* ]]; then return 0; fi
+  done
+  return 1
 }
 
 complete_controller() {

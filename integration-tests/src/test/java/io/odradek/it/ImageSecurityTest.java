@@ -51,6 +51,18 @@ final class ImageSecurityTest {
     }
 
     @Test
+    void creatingTopicsOpensNoPlaintextListenerUnlessOneIsConfigured() throws IOException {
+        String topics = "KAFKA_CREATE_TOPICS=orders:1:1";
+        refused("add TOPICS:PLAINTEXT", SSL, topics);
+        expect(
+                settings(SSL, topics, "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=SSL:SSL,TOPICS:PLAINTEXT"),
+                "listeners=SSL://:9092,TOPICS://127.0.0.1:19092,CONTROLLER://localhost:9093");
+        expect(
+                settings(SSL + ",PLAINTEXT://kafka:9094", topics),
+                "listeners=SSL://:9092,PLAINTEXT://:9094,TOPICS://127.0.0.1:19092,CONTROLLER://localhost:9093");
+    }
+
+    @Test
     void aSecuredClusterMustChooseTheControllersProtocol() throws IOException {
         String voters = "KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka-1:9093,2@kafka-2:9093";
         refused("controller listener CONTROLLER has no protocol", SSL, voters);
