@@ -3,6 +3,7 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.config.SecurityKeyRules;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
@@ -206,6 +207,8 @@ final class ConfiguredIT {
             if (entry.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG
                     && entry.type() != ConfigEntry.ConfigType.STRING
                     && entry.type() != ConfigEntry.ConfigType.LIST
+                    // An unusable security key stops the start: see SecurityKeysIT.
+                    && SecurityKeyRules.baseOf(entry.name()).isEmpty()
                     && !Set.of("broker.id", "min.insync.replicas").contains(entry.name())) {
                 lines.add(entry.name() + "=" + (random.nextBoolean() ? "1x" : "\u0001"));
             }

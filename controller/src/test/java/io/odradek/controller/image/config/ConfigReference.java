@@ -19,7 +19,7 @@ final class ConfigReference {
 
             * **Files.** `server.properties` has the keys of a node. Blanks around a value, and letter case where it
               names one of several words, do not matter. A key that means nothing here is named in one warning. A value
-              that cannot be used is named in a warning and has its default; where none can stand for it (marked `!`),
+              that cannot be used is named in a warning and has its default; if it has none (marked `!`) or is a security key,
               the node does not start.
             * **At run time.** What takes effect *at once* can be changed by `kafka-configs.sh`, for one broker
               (`--broker ID`) or for all (`--broker-defaults`); everything else is read when a node starts.
