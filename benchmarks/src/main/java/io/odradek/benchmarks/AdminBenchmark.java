@@ -18,50 +18,50 @@ final class AdminBenchmark implements Benchmark {
     private static final int TOPICS_ONE_BY_ONE = 1_000;
     private static final String MANY = "many-partitions";
     private static final int PARTITIONS = 2_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Override
-    public void run(Turn turn) throws Exception {
-        try (var cluster = turn.contender().formatted(3)) {
-            start(turn, cluster);
-            createTopics(turn, cluster);
+    public void run(Trial trial) throws Exception {
+        try (var cluster = trial.contender().formatted(3)) {
+            start(trial, cluster);
+            createTopics(trial, cluster);
         }
-        try (var cluster = turn.start()) {
+        try (var cluster = trial.start()) {
             cluster.createTopic(MANY, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
             // The nodes go on making their logs after the metadata calls them in sync.
             FirstWrites.await(cluster, MANY, PARTITIONS);
-            restartNode(turn, cluster);
-            restartCluster(turn, cluster);
+            restartNode(trial, cluster);
+            restartCluster(trial, cluster);
         }
     }
 
-    private static void start(Turn turn, ProcessCluster cluster) {
-        long began = System.nanoTime();
+    private static void start(Trial trial, ProcessCluster cluster) {
+        long startNanos = System.nanoTime();
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
-        Await.until("a first topic", PATIENCE, () -> {
+        Await.until("a first topic", TIMEOUT, () -> {
             cluster.admin().createTopics(List.of(topic("first"))).all().get();
             return true;
         });
-        turn.addSince("start of three nodes until all answer and a topic is created", began);
+        trial.addSince("start of three nodes until all answer and a topic is created", startNanos);
     }
 
-    private static void createTopics(Turn turn, ProcessCluster cluster) throws Exception {
-        var patient = Map.of("request.timeout.ms", 300_000, "default.api.timeout.ms", 300_000);
-        try (var admin = Admin.create(cluster.client(patient))) {
-            long began = System.nanoTime();
+    private static void createTopics(Trial trial, ProcessCluster cluster) throws Exception {
+        var longTimeouts = Map.of("request.timeout.ms", 300_000, "default.api.timeout.ms", 300_000);
+        try (var admin = Admin.create(cluster.client(longTimeouts))) {
+            long startNanos = System.nanoTime();
             for (int i = 0; i < TOPICS_ONE_BY_ONE; i++) {
                 admin.createTopics(List.of(topic("single-" + i))).all().get();
             }
-            double ms = (System.nanoTime() - began) / 1e6;
-            turn.add("1,000 topics created one by one: each", Unit.MS, ms / TOPICS_ONE_BY_ONE);
+            double ms = (System.nanoTime() - startNanos) / 1e6;
+            trial.add("1,000 topics created one by one: each", Unit.MS, ms / TOPICS_ONE_BY_ONE);
 
             var topics = IntStream.range(0, TOPICS_AT_ONCE)
                     .mapToObj(i -> topic("bulk-" + i))
                     .toList();
-            began = System.nanoTime();
+            startNanos = System.nanoTime();
             admin.createTopics(topics).all().get();
-            turn.addSince("1,000 topics created in one call", began);
+            trial.addSince("1,000 topics created in one call", startNanos);
         }
     }
 
@@ -69,23 +69,23 @@ final class AdminBenchmark implements Benchmark {
         return new NewTopic(name, 1, (short) 3);
     }
 
-    private static void restartNode(Turn turn, ProcessCluster cluster) {
-        long began = System.nanoTime();
+    private static void restartNode(Trial trial, ProcessCluster cluster) {
+        long startNanos = System.nanoTime();
         NodeProcess node = cluster.node(1);
-        node.stop(PATIENCE);
+        node.stop(TIMEOUT);
         // Counted out first, so that in sync means back.
-        cluster.awaitInSync(MANY, 2, PATIENCE);
+        cluster.awaitInSync(MANY, 2, TIMEOUT);
         node.start();
-        cluster.awaitInSync(MANY, 3, PATIENCE);
-        turn.addSince("restart of a node, 2,000 partitions: SIGTERM until all are in sync", began);
+        cluster.awaitInSync(MANY, 3, TIMEOUT);
+        trial.addSince("restart of a node, 2,000 partitions: SIGTERM until all are in sync", startNanos);
     }
 
-    private static void restartCluster(Turn turn, ProcessCluster cluster) throws Exception {
-        long began = System.nanoTime();
+    private static void restartCluster(Trial trial, ProcessCluster cluster) throws Exception {
+        long startNanos = System.nanoTime();
         cluster.nodes().forEach(NodeProcess::terminate);
-        cluster.nodes().forEach(n -> n.waitForExit(PATIENCE));
+        cluster.nodes().forEach(n -> n.waitForExit(TIMEOUT));
         cluster.nodes().forEach(NodeProcess::start);
         FirstWrites.await(cluster, MANY, PARTITIONS);
-        turn.addSince("restart of all nodes, 2,000 partitions: SIGTERM until each took a record", began);
+        trial.addSince("restart of all nodes, 2,000 partitions: SIGTERM until each took a record", startNanos);
     }
 }

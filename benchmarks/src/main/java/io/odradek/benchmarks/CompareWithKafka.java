@@ -1,6 +1,6 @@
 package io.odradek.benchmarks;
 
-import io.odradek.benchmarks.report.Report;
+import io.odradek.benchmarks.report.ComparisonReport;
 import io.odradek.benchmarks.report.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
         footer = "--no-build takes the distributions as they are.")
 final class CompareWithKafka implements Callable<Integer> {
     @Mixin
-    private Options options = new Options();
+    private ComparisonOptions options = new ComparisonOptions();
 
     private final Samples samples = new Samples();
     private boolean failed;
@@ -35,7 +35,7 @@ final class CompareWithKafka implements Callable<Integer> {
     public Integer call() throws IOException {
         // Sorted, whatever the order on the command line: the first contender is the base.
         var contenders = EnumSet.copyOf(options.contenders);
-        var report = new Report(
+        var report = new ComparisonReport(
                 options.out,
                 heading(),
                 contenders.stream().map(Contender::title).toList());
@@ -43,7 +43,7 @@ final class CompareWithKafka implements Callable<Integer> {
             try (var clusters = new WarmClusters()) {
                 for (int round = 1; round <= options.rounds; round++) {
                     for (Contender contender : contenders) {
-                        take(new Turn(workload, contender, round, clusters, samples));
+                        runTrial(new Trial(workload, contender, round, clusters, samples));
                         report.write(samples);
                     }
                 }
@@ -54,12 +54,12 @@ final class CompareWithKafka implements Callable<Integer> {
     }
 
     /** A turn that fails leaves a gap in the table, not a run of hours without one. */
-    private void take(Turn turn) {
+    private void runTrial(Trial trial) {
         System.err.printf(
                 "%s, round %d: %s%n",
-                turn.workload(), turn.round(), turn.contender().title());
+                trial.workload(), trial.round(), trial.contender().title());
         try {
-            turn.workload().benchmark(options).run(turn);
+            trial.workload().benchmark(options).run(trial);
         } catch (Exception | AssertionError e) {
             failed = true;
             e.printStackTrace();

@@ -2,7 +2,7 @@ package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.ApacheTools;
 import io.odradek.benchmarks.load.ApacheTools.Consumed;
-import io.odradek.benchmarks.load.ApacheTools.Stream;
+import io.odradek.benchmarks.load.ApacheTools.ProducerLoad;
 import io.odradek.benchmarks.load.CpuTime;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.ProcessCluster;
@@ -12,7 +12,7 @@ import java.util.Map;
 /** A consumer that catches up with a topic as fast as Apache's ConsumerPerformance can. */
 record ConsumeBenchmark(int seconds) implements Benchmark {
     private static final int RECORD_BYTES = 1_000;
-    private static final Stream WRITTEN = new Stream("written", RECORD_BYTES, List.of("acks=all"));
+    private static final ProducerLoad WRITTEN = new ProducerLoad("written", RECORD_BYTES, List.of("acks=all"));
 
     /** 1 GB in all for ten seconds: about what a throughput run writes. */
     private static final int RECORDS_PER_SECOND = 100_000;
@@ -20,14 +20,14 @@ record ConsumeBenchmark(int seconds) implements Benchmark {
     private static final int WARM_UP_RUNS = 4;
 
     @Override
-    public void run(Turn turn) throws Exception {
-        var cluster = turn.warm(this::warmUp);
+    public void run(Trial trial) throws Exception {
+        var cluster = trial.warm(this::warmUp);
         CpuTime before = CpuTime.of(cluster);
         Consumed consumed = new ApacheTools(cluster).consume(WRITTEN.topic(), records());
         double cpu = CpuTime.of(cluster).since(before).sum();
-        turn.add("catching up", Unit.RECORDS_PER_SECOND, consumed.perSecond());
-        turn.add("catching up", Unit.MB_PER_SECOND, consumed.perSecond() * RECORD_BYTES / 1e6);
-        turn.add("catching up: all nodes", Unit.CPU_SECONDS_PER_GB, cpu / (consumed.records() * RECORD_BYTES / 1e9));
+        trial.add("catching up", Unit.RECORDS_PER_SECOND, consumed.perSecond());
+        trial.add("catching up", Unit.MB_PER_SECOND, consumed.perSecond() * RECORD_BYTES / 1e6);
+        trial.add("catching up: all nodes", Unit.CPU_SECONDS_PER_GB, cpu / (consumed.records() * RECORD_BYTES / 1e9));
     }
 
     private void warmUp(ProcessCluster cluster) throws Exception {

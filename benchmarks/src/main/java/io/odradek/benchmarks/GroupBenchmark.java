@@ -21,52 +21,52 @@ final class GroupBenchmark implements Benchmark {
     private static final String TOPIC = "shared-by-many";
     private static final int PARTITIONS = 1_000;
     private static final int MEMBERS = 100;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Override
-    public void run(Turn turn) throws Exception {
+    public void run(Trial trial) throws Exception {
         for (String protocol : List.of("classic", "consumer")) {
-            try (var cluster = turn.start()) {
+            try (var cluster = trial.start()) {
                 cluster.createTopic(TOPIC, PARTITIONS, 3, Map.of());
-                new Run(turn, cluster, protocol).measure();
+                new Run(trial, cluster, protocol).measure();
             }
         }
     }
 
-    private record Run(Turn turn, ProcessCluster cluster, String protocol) {
+    private record Run(Trial trial, ProcessCluster cluster, String protocol) {
         void measure() throws Exception {
             List<GroupMember> members = new ArrayList<>();
             try {
                 CpuTime before = CpuTime.of(cluster);
-                long began = System.nanoTime();
+                long start = System.nanoTime();
                 for (int i = 0; i < MEMBERS; i++) {
                     members.add(join());
                 }
-                awaitShared(members);
-                turn.addSince(name("all members join"), began);
-                turn.add(
+                awaitAssigned(members);
+                trial.addSince(name("all members join"), start);
+                trial.add(
                         name("all members join"),
                         Unit.CPU_SECONDS,
                         CpuTime.of(cluster).since(before).sum());
 
-                began = System.nanoTime();
+                start = System.nanoTime();
                 members.add(join());
-                awaitShared(members);
-                turn.addSince(name("one more joins"), began);
+                awaitAssigned(members);
+                trial.addSince(name("one more joins"), start);
 
-                began = System.nanoTime();
+                start = System.nanoTime();
                 members.removeLast().close();
-                awaitShared(members);
-                turn.addSince(name("one leaves"), began);
+                awaitAssigned(members);
+                trial.addSince(name("one leaves"), start);
 
                 NodeProcess coordinator = coordinator();
                 long killed = System.nanoTime();
                 coordinator.kill();
                 Await.until(
                         "every member commits again",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> members.stream().allMatch(m -> m.hasCommittedSince(killed)));
-                turn.addSince(name("every member commits again after kill -9 of the coordinator"), killed);
+                trial.addSince(name("every member commits again after kill -9 of the coordinator"), killed);
             } finally {
                 members.parallelStream().forEach(GroupMember::close);
             }
@@ -86,10 +86,10 @@ final class GroupBenchmark implements Benchmark {
                     TOPIC);
         }
 
-        private static void awaitShared(List<GroupMember> members) {
+        private static void awaitAssigned(List<GroupMember> members) {
             Await.until(
                     PARTITIONS + " partitions among " + members.size() + " members",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> members.stream().allMatch(m -> m.owned() > 0)
                             && members.stream().mapToInt(GroupMember::owned).sum() == PARTITIONS);
         }

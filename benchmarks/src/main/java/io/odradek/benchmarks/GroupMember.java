@@ -22,7 +22,7 @@ final class GroupMember implements AutoCloseable, ConsumerRebalanceListener {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Thread thread;
     private volatile int owned;
-    private volatile long lastCommitBeganNanos;
+    private volatile long lastCommitStartNanos;
     private volatile boolean committed;
     private volatile boolean closing;
 
@@ -38,7 +38,7 @@ final class GroupMember implements AutoCloseable, ConsumerRebalanceListener {
 
     /** Whether a commit that was sent after that moment succeeded. */
     boolean hasCommittedSince(long nanos) {
-        return committed && lastCommitBeganNanos - nanos > 0;
+        return committed && lastCommitStartNanos - nanos > 0;
     }
 
     private void run(String topic) {
@@ -58,12 +58,12 @@ final class GroupMember implements AutoCloseable, ConsumerRebalanceListener {
         }
     }
 
-    private void commit(long began) {
+    private void commit(long start) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         consumer.assignment().forEach(tp -> offsets.put(tp, new OffsetAndMetadata(0)));
         consumer.commitAsync(offsets, (_, failure) -> {
             if (failure == null) {
-                lastCommitBeganNanos = began;
+                lastCommitStartNanos = start;
                 committed = true;
             }
         });

@@ -2,7 +2,7 @@ package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CpuTime;
 import io.odradek.benchmarks.load.IdlePartitions;
-import io.odradek.benchmarks.load.Proc;
+import io.odradek.benchmarks.load.ProcessStats;
 import io.odradek.benchmarks.report.Unit;
 
 /**
@@ -14,18 +14,18 @@ record IdleBenchmark(int apachePartitions, int seconds) implements Benchmark {
     private static final int ODRADEK_PARTITIONS = 10_000;
 
     @Override
-    public void run(Turn turn) throws Exception {
-        int partitions = turn.contender() == Contender.APACHE ? apachePartitions : ODRADEK_PARTITIONS;
-        try (var cluster = turn.start()) {
+    public void run(Trial trial) throws Exception {
+        int partitions = trial.contender() == Contender.APACHE ? apachePartitions : ODRADEK_PARTITIONS;
+        try (var cluster = trial.start()) {
             IdlePartitions.grow(cluster, 0, partitions);
             Thread.sleep(IdlePartitions.SETTLING);
 
             String name = "a node at rest, %,d partitions".formatted(partitions);
             for (double cpu : CpuTime.during(cluster, seconds).seconds()) {
-                turn.add(name, Unit.PERCENT_OF_A_CORE, 100 * cpu / seconds);
+                trial.add(name, Unit.PERCENT_OF_A_CORE, 100 * cpu / seconds);
             }
             for (var node : cluster.nodes()) {
-                turn.add(name + ": resident memory", Unit.MIB, Proc.residentMiB(node.pid()));
+                trial.add(name + ": resident memory", Unit.MIB, ProcessStats.residentMiB(node.pid()));
             }
         }
     }

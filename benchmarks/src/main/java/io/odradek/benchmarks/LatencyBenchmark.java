@@ -17,12 +17,12 @@ record LatencyBenchmark(int seconds) implements Benchmark {
     private static final int[] LINGERS_MS = {0, 5};
 
     @Override
-    public void run(Turn turn) throws Exception {
-        var cluster = turn.warm(this::warmUp);
+    public void run(Trial trial) throws Exception {
+        var cluster = trial.warm(this::warmUp);
         for (int linger : LINGERS_MS) {
-            var report = load(cluster, linger, "round-%d-linger-%d".formatted(turn.round(), linger));
-            add(turn, "linger " + linger + ", acknowledged", report.acknowledged());
-            add(turn, "linger " + linger + ", at the consumer", report.delivered());
+            var report = load(cluster, linger, "round-%d-linger-%d".formatted(trial.round(), linger));
+            add(trial, "linger " + linger + ", acknowledged", report.acknowledged());
+            add(trial, "linger " + linger + ", at the consumer", report.delivered());
         }
     }
 
@@ -49,9 +49,9 @@ record LatencyBenchmark(int seconds) implements Benchmark {
                 .run();
     }
 
-    private static void add(Turn turn, String what, Latency latency) {
-        turn.add(what + ": p50", Unit.MS, latency.p50Ms());
-        turn.add(what + ": p99", Unit.MS, latency.p99Ms());
-        turn.add(what + ": p99.9", Unit.MS, latency.p999Ms());
+    private static void add(Trial trial, String label, Latency latency) {
+        trial.add(label + ": p50", Unit.MS, latency.p50Ms());
+        trial.add(label + ": p99", Unit.MS, latency.p99Ms());
+        trial.add(label + ": p99.9", Unit.MS, latency.p999Ms());
     }
 }

@@ -12,7 +12,7 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.Decision;
-import io.odradek.controller.state.Invariants;
+import io.odradek.controller.state.MetadataInvariants;
 import io.odradek.wire.control.metadata.IntList;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -78,7 +78,7 @@ final class MetadataBenchmark implements Callable<Integer> {
                 "replay of the log, %,d batches (creations, a change each)".formatted(log.size()),
                 this::replay,
                 "%.1f MiB of log".formatted(mib(bytes)));
-        System.out.printf("| the image in memory | | %.1f MiB |%n", mib(heldByAnotherImage()));
+        System.out.printf("| the image in memory | | %.1f MiB |%n", mib(imageHeapBytes()));
         byte[] snapshot = timed("snapshot", () -> snapshot(image), "");
         ClusterImage restored =
                 timed("restore", () -> restore(snapshot), "%.1f MiB of snapshot".formatted(mib(snapshot.length)));
@@ -86,25 +86,25 @@ final class MetadataBenchmark implements Callable<Integer> {
             throw new IllegalStateException("the snapshot is another image");
         }
         timed("delta between two whole images", () -> ImageDelta.between(restored, image), "");
-        oneChange(image);
+        measureSingleChange(image);
         timed("taking over: index of partitions", () -> state(image), "");
-        death(image);
+        measureBrokerFailure(image);
     }
 
     private interface Work<T> {
         T run() throws InvalidProtocolBufferException;
     }
 
-    private static <T> T timed(String what, Work<T> work, String size) throws InvalidProtocolBufferException {
+    private static <T> T timed(String label, Work<T> work, String size) throws InvalidProtocolBufferException {
         double[] ms = new double[ROUNDS];
         @Nullable T result = null;
         for (int i = 0; i < ROUNDS; i++) {
-            long begun = System.nanoTime();
+            long start = System.nanoTime();
             result = work.run();
-            ms[i] = (System.nanoTime() - begun) / 1e6;
+            ms[i] = (System.nanoTime() - start) / 1e6;
         }
         Arrays.sort(ms);
-        System.out.printf("| %s | %.1f ms | %s |%n", what, ms[ROUNDS / 2], size);
+        System.out.printf("| %s | %.1f ms | %s |%n", label, ms[ROUNDS / 2], size);
         if (result == null) {
             throw new IllegalStateException("nothing was measured");
         }
@@ -184,23 +184,23 @@ final class MetadataBenchmark implements Callable<Integer> {
             ImageBuilder builder = new ImageBuilder(image)
                     .replay(MetadataBatch.parseFrom(batch).getRecordsList());
             ClusterImage next = builder.build(offset++, 1);
-            Invariants.check(builder.delta(next));
+            MetadataInvariants.check(builder.delta(next));
             image = next;
         }
         return image;
     }
 
-    private long heldByAnotherImage() throws InvalidProtocolBufferException {
-        long before = used();
+    private long imageHeapBytes() throws InvalidProtocolBufferException {
+        long before = usedHeapBytes();
         ClusterImage another = replay();
-        long after = used();
+        long after = usedHeapBytes();
         if (another.topics().isEmpty()) {
             throw new IllegalStateException("an empty image");
         }
         return after - before;
     }
 
-    private static long used() {
+    private static long usedHeapBytes() {
         for (int i = 0; i < 3; i++) {
             System.gc();
         }
@@ -220,12 +220,12 @@ final class MetadataBenchmark implements Callable<Integer> {
 
     // ------------------------------------------------------------------ change
 
-    private void oneChange(ClusterImage whole) {
+    private void measureSingleChange(ClusterImage fullImage) {
         double best = Double.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {
-            ClusterImage image = whole;
+            ClusterImage image = fullImage;
             SplittableRandom random = new SplittableRandom(round);
-            long begun = System.nanoTime();
+            long start = System.nanoTime();
             for (int i = 0; i < CHANGES; i++) {
                 UUID topic = new UUID(random.nextInt(partitions / PER_TOPIC), 1);
                 int partition = random.nextInt(PER_TOPIC);
@@ -238,10 +238,10 @@ final class MetadataBenchmark implements Callable<Integer> {
                         .build();
                 ImageBuilder builder = new ImageBuilder(image).replay(record);
                 ClusterImage next = builder.build(image.offset() + 1, 1);
-                Invariants.check(builder.delta(next));
+                MetadataInvariants.check(builder.delta(next));
                 image = next;
             }
-            best = Math.min(best, (System.nanoTime() - begun) / 1e3 / CHANGES);
+            best = Math.min(best, (System.nanoTime() - start) / 1e3 / CHANGES);
         }
         System.out.printf("| one change: image, delta, invariants | %.4f ms | |%n", best / 1e3);
     }
@@ -255,17 +255,17 @@ final class MetadataBenchmark implements Callable<Integer> {
     }
 
     /** A broker dies that has a part of every topic: decided, checked, encoded. */
-    private void death(ClusterImage image) {
+    private void measureBrokerFailure(ClusterImage image) {
         double[] ms = new double[ROUNDS];
         int batches = 0;
         long largest = 0;
         long bytes = 0;
         for (int round = 0; round < ROUNDS; round++) {
             ControllerState state = state(image);
-            state.processGone(0);
+            state.markProcessDead(0);
             batches = 0;
             bytes = 0;
-            long begun = System.nanoTime();
+            long start = System.nanoTime();
             ControllerState.@Nullable Command<?> next = ControllerState.fenceExpired();
             long offset = image.offset();
             while (next != null) {
@@ -276,9 +276,9 @@ final class MetadataBenchmark implements Callable<Integer> {
                 batches++;
                 bytes += batch.length;
                 largest = Math.max(largest, batch.length);
-                next = ControllerState.rest(decision);
+                next = ControllerState.continuation(decision);
             }
-            ms[round] = (System.nanoTime() - begun) / 1e6;
+            ms[round] = (System.nanoTime() - start) / 1e6;
         }
         Arrays.sort(ms);
         System.out.printf(

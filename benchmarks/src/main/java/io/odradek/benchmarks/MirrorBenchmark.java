@@ -6,7 +6,7 @@ import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.migrate.Mirror;
+import io.odradek.it.migrate.MirrorCommands;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,31 +31,31 @@ record MirrorBenchmark(int seconds) implements Benchmark {
     private record Rates(double copiedMb, double cpuSecondsPerGb, double verifiedMb) {}
 
     @Override
-    public void run(Turn turn) throws Exception {
-        ProcessCluster source = turn.clusters().source(cluster -> {
+    public void run(Trial trial) throws Exception {
+        ProcessCluster source = trial.clusters().source(cluster -> {
             cluster.createTopic(TOPIC, PARTITIONS, 1, Map.of());
             new ApacheTools(cluster)
-                    .produce(new ApacheTools.Stream(TOPIC, RECORD_BYTES, List.of("batch.size=131072")), records());
+                    .produce(new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("batch.size=131072")), records());
         });
-        ProcessCluster target = turn.warm(
+        ProcessCluster target = trial.warm(
                 Map.of("min.insync.replicas", "2", "group.initial.rebalance.delay.ms", "0"),
                 cluster -> copy(source, cluster, 0));
-        Rates rates = copy(source, target, turn.round());
-        turn.add("from Apache Kafka", Unit.MB_PER_SECOND, rates.copiedMb);
-        turn.add("from Apache Kafka: the target's nodes", Unit.CPU_SECONDS_PER_GB, rates.cpuSecondsPerGb);
-        turn.add("kafka-verify-mirror.sh", Unit.MB_PER_SECOND, rates.verifiedMb);
+        Rates rates = copy(source, target, trial.round());
+        trial.add("from Apache Kafka", Unit.MB_PER_SECOND, rates.copiedMb);
+        trial.add("from Apache Kafka: the target's nodes", Unit.CPU_SECONDS_PER_GB, rates.cpuSecondsPerGb);
+        trial.add("kafka-verify-mirror.sh", Unit.MB_PER_SECOND, rates.verifiedMb);
     }
 
     private Rates copy(ProcessCluster source, ProcessCluster target, int round) throws Exception {
         var mirror =
-                new Mirror(new Distribution(Path.of("deploy/target/odradek")), source.bootstrap(), target.bootstrap());
+                new MirrorCommands(new Distribution(Path.of("deploy/target/odradek")), source.bootstrap(), target.bootstrap());
         Path file = mirror.migration(target.node(1).config().dir().resolveSibling("mirror.properties"), 3);
         // Under a new name the source is copied from its beginning.
         Files.writeString(file, Files.readString(file).replaceAll("\\bold\\b", "round" + round));
         try (var maker = mirror.start(file)) {
-            Mirror.awaitTopics(maker, target, List.of(TOPIC));
+            MirrorCommands.awaitTopics(maker, target, List.of(TOPIC));
             double megabytes = megabytes(records() - awaitCopied(target, (long) (records() * UNMEASURED)));
-            long began = System.nanoTime();
+            long start = System.nanoTime();
             CpuTime before = CpuTime.of(target);
             awaitCopied(target, records());
             long copied = System.nanoTime();
@@ -65,7 +65,7 @@ record MirrorBenchmark(int seconds) implements Benchmark {
             long verified = System.nanoTime();
             target.admin().deleteTopics(List.of(TOPIC)).all().get();
             return new Rates(
-                    megabytes * 1e9 / (copied - began),
+                    megabytes * 1e9 / (copied - start),
                     cpu * 1e3 / megabytes,
                     megabytes(records()) * 1e9 / (verified - copied));
         }

@@ -3,7 +3,7 @@ package io.odradek.benchmarks;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.NodeProcess;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import java.time.Duration;
 import java.util.List;
@@ -22,37 +22,37 @@ final class OutageBenchmark implements Benchmark {
     private static final int PARTITIONS = 6;
 
     @Override
-    public void run(Turn turn) throws Exception {
-        measure(turn, "kill -9", NodeProcess::kill);
-        measure(turn, "SIGTERM", NodeProcess::terminate);
+    public void run(Trial trial) throws Exception {
+        measure(trial, "kill -9", NodeProcess::kill);
+        measure(trial, "SIGTERM", NodeProcess::terminate);
     }
 
-    private static void measure(Turn turn, String end, Consumer<NodeProcess> ending) throws Exception {
-        try (var cluster = turn.start()) {
+    private static void measure(Trial trial, String signal, Consumer<NodeProcess> stopNode) throws Exception {
+        try (var cluster = trial.start()) {
             cluster.createTopic(TOPIC, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
             try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 200, 200)) {
                 awaitMore(producer, 5_000);
                 NodeProcess victim = cluster.leader(new TopicPartition(TOPIC, 0));
                 Map<Integer, Integer> leaders = cluster.leaders(TOPIC);
-                long lost = System.nanoTime();
-                ending.accept(victim);
+                long stoppedNanos = System.nanoTime();
+                stopNode.accept(victim);
                 Await.until("every partition has another leader", Duration.ofSeconds(60), () -> {
                     var others = cluster.leaders(TOPIC);
                     return others.size() == PARTITIONS && !others.containsValue(victim.id());
                 });
                 // Enough for every partition to speak again.
                 awaitMore(producer, 10_000);
-                List<Answers> answers = producer.finish();
+                List<ProduceResults> ackTimes = producer.finish();
                 long now = System.nanoTime();
                 IntPredicate led = p -> leaders.getOrDefault(p, -1) == victim.id();
-                turn.add(
-                        end + ": longest silence of partitions the victim led",
+                trial.add(
+                        signal + ": longest silence of partitions the victim led",
                         Unit.MS,
-                        longestMs(answers, led, lost, now));
-                turn.add(
-                        end + ": longest silence of partitions it followed",
+                        longestMs(ackTimes, led, stoppedNanos, now));
+                trial.add(
+                        signal + ": longest silence of partitions it followed",
                         Unit.MS,
-                        longestMs(answers, led.negate(), lost, now));
+                        longestMs(ackTimes, led.negate(), stoppedNanos, now));
             }
         }
     }
@@ -62,10 +62,10 @@ final class OutageBenchmark implements Benchmark {
         Await.until(count + " more acknowledgements", Duration.ofSeconds(90), () -> producer.acknowledged() >= goal);
     }
 
-    private static double longestMs(List<Answers> answers, IntPredicate which, long fromNanos, long toNanos) {
-        return IntStream.range(0, answers.size())
-                        .filter(which)
-                        .mapToLong(p -> answers.get(p).longestGapNanos(fromNanos, toNanos))
+    private static double longestMs(List<ProduceResults> ackTimes, IntPredicate partitionFilter, long fromNanos, long toNanos) {
+        return IntStream.range(0, ackTimes.size())
+                        .filter(partitionFilter)
+                        .mapToLong(p -> ackTimes.get(p).longestGapNanos(fromNanos, toNanos))
                         .max()
                         .orElse(0)
                 / 1e6;

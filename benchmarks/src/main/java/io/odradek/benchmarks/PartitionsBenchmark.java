@@ -1,7 +1,7 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.ApacheTools;
-import io.odradek.benchmarks.load.ApacheTools.Stream;
+import io.odradek.benchmarks.load.ApacheTools.ProducerLoad;
 import io.odradek.benchmarks.load.CpuTime;
 import io.odradek.benchmarks.load.SyncProducers;
 import io.odradek.benchmarks.report.Unit;
@@ -20,16 +20,16 @@ record PartitionsBenchmark(int seconds) implements Benchmark {
     private static final int WARM_UP_RUNS = 3;
 
     /** Round robin: the client's own way would fill a batch before it turns to another one. */
-    private static final Stream SPREAD = new Stream(
+    private static final ProducerLoad SPREAD = new ProducerLoad(
             "spread",
             RECORD_BYTES,
             List.of("acks=all", "partitioner.class=" + "org.apache.kafka.clients.producer.RoundRobinPartitioner"));
 
     @Override
-    public void run(Turn turn) throws Exception {
-        var cluster = turn.warm(PartitionsBenchmark::warmUp);
-        oneProducer(turn, cluster);
-        manyProducers(turn, cluster);
+    public void run(Trial trial) throws Exception {
+        var cluster = trial.warm(PartitionsBenchmark::warmUp);
+        oneProducer(trial, cluster);
+        manyProducers(trial, cluster);
     }
 
     private static void warmUp(ProcessCluster cluster) throws Exception {
@@ -39,14 +39,14 @@ record PartitionsBenchmark(int seconds) implements Benchmark {
         }
     }
 
-    private void oneProducer(Turn turn, ProcessCluster cluster) {
+    private void oneProducer(Trial trial, ProcessCluster cluster) {
         CpuTime before = CpuTime.of(cluster);
         var produced = new ApacheTools(cluster).produce(SPREAD, (long) PER_SECOND * seconds);
         double cpu = CpuTime.of(cluster).since(before).sum();
-        add(turn, "1 producer", produced.perSecond(), cpu / produced.records());
+        add(trial, "1 producer", produced.perSecond(), cpu / produced.records());
     }
 
-    private void manyProducers(Turn turn, ProcessCluster cluster) {
+    private void manyProducers(Trial trial, ProcessCluster cluster) {
         var report = new SyncProducers.Order(
                         cluster.bootstrap(),
                         SPREAD.topic(),
@@ -57,15 +57,15 @@ record PartitionsBenchmark(int seconds) implements Benchmark {
                         cluster.nodes().stream().map(NodeProcess::pid).toList())
                 .run();
         add(
-                turn,
+                trial,
                 PRODUCERS + " producers, one record at a time each",
                 report.records() / report.seconds(),
                 report.cpu().sum() / report.records());
     }
 
-    private static void add(Turn turn, String who, double perSecond, double cpuPerRecord) {
-        String what = who + ", 1,000 partitions, 100 B";
-        turn.add(what, Unit.RECORDS_PER_SECOND, perSecond);
-        turn.add(what + ": all nodes", Unit.CPU_SECONDS_PER_MILLION, cpuPerRecord * 1e6);
+    private static void add(Trial trial, String producers, double perSecond, double cpuPerRecord) {
+        String label = producers + ", 1,000 partitions, 100 B";
+        trial.add(label, Unit.RECORDS_PER_SECOND, perSecond);
+        trial.add(label + ": all nodes", Unit.CPU_SECONDS_PER_MILLION, cpuPerRecord * 1e6);
     }
 }

@@ -28,24 +28,24 @@ final class QuotaBenchmark implements Benchmark {
     private static final int SECONDS = 120;
 
     @Override
-    public void run(Turn turn) throws Exception {
-        try (ProcessCluster cluster = turn.contender().start(1);
+    public void run(Trial trial) throws Exception {
+        try (ProcessCluster cluster = trial.contender().start(1);
                 var threads = Executors.newCachedThreadPool()) {
             cluster.createTopic(TOPIC, 1, 1, Map.of());
-            try (var free = new WarmClients(settings(cluster, "free"), TOPIC)) {
+            try (var unthrottled = new WarmClients(settings(cluster, "free"), TOPIC)) {
                 for (int second = 0; second < SECONDS; second++) {
-                    free.write(QUOTA_RECORDS, RECORD_BYTES);
+                    unthrottled.write(QUOTA_RECORDS, RECORD_BYTES);
                 }
             }
-            limit(cluster);
+            setQuotas(cluster);
             var written = threads.submit(() -> written(cluster));
             var read = threads.submit(() -> read(cluster));
-            turn.add("written with a quota of 5 MB/s", Unit.MB_PER_SECOND, written.get());
-            turn.add("read with a quota of 5 MB/s", Unit.MB_PER_SECOND, read.get());
+            trial.add("written with a quota of 5 MB/s", Unit.MB_PER_SECOND, written.get());
+            trial.add("read with a quota of 5 MB/s", Unit.MB_PER_SECOND, read.get());
         }
     }
 
-    private static void limit(ProcessCluster cluster) throws Exception {
+    private static void setQuotas(ProcessCluster cluster) throws Exception {
         double rate = (double) QUOTA_RECORDS * RECORD_BYTES;
         var quotas = new ClientQuotaAlteration(
                 new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, CLIENT)),
@@ -84,18 +84,18 @@ final class QuotaBenchmark implements Benchmark {
      */
     private static double megabytesPerSecond(Callable<Integer> step) throws Exception {
         double middle = (UNMEASURED_SECONDS + SECONDS) / 2.0;
-        double moment = 0;
+        double covariance = 0;
         double squares = 0;
         long records = 0;
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         for (int second = UNMEASURED_SECONDS; second <= SECONDS; second++) {
-            while (System.nanoTime() - began < second * 1_000_000_000L) {
+            while (System.nanoTime() - start < second * 1_000_000_000L) {
                 records += step.call();
             }
-            moment += (second - middle) * records;
+            covariance += (second - middle) * records;
             squares += (second - middle) * (second - middle);
         }
-        return moment / squares * RECORD_BYTES / 1e6;
+        return covariance / squares * RECORD_BYTES / 1e6;
     }
 
     private static Properties settings(ProcessCluster cluster, String client) {

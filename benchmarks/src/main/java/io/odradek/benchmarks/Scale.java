@@ -1,17 +1,17 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CpuTime;
-import io.odradek.benchmarks.load.Crowd;
+import io.odradek.benchmarks.load.GroupMemberFleet;
 import io.odradek.benchmarks.load.FirstWrites;
 import io.odradek.benchmarks.load.IdlePartitions;
-import io.odradek.benchmarks.load.Proc;
+import io.odradek.benchmarks.load.ProcessStats;
 import io.odradek.benchmarks.load.SyncProducers;
 import io.odradek.benchmarks.load.WaitingConsumers;
-import io.odradek.benchmarks.report.Growth;
+import io.odradek.benchmarks.report.ScalingCurves;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.sim.CalmCluster;
+import io.odradek.sim.FaultFreeCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -48,7 +48,7 @@ final class Scale implements Callable<Integer> {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /** What becomes more. */
-    enum Across {
+    enum Dimension {
         PARTITIONS,
         CONNECTIONS,
         CONSUMERS,
@@ -66,7 +66,7 @@ final class Scale implements Callable<Integer> {
             split = ",",
             paramLabel = "WHAT",
             description = "What becomes more: ${COMPLETION-CANDIDATES}; by default all, by turns.")
-    private Set<Across> only = EnumSet.allOf(Across.class);
+    private Set<Dimension> only = EnumSet.allOf(Dimension.class);
 
     @Option(
             names = "--partitions",
@@ -128,89 +128,89 @@ final class Scale implements Callable<Integer> {
     public Integer call() throws Exception {
         Files.createDirectories(out);
         var text = new StringBuilder();
-        for (Across across : EnumSet.copyOf(only)) {
-            Growth growth = switch (across) {
+        for (Dimension dimension : EnumSet.copyOf(only)) {
+            ScalingCurves curves = switch (dimension) {
                 case PARTITIONS -> partitions();
                 case CONNECTIONS -> connections();
                 case CONSUMERS -> consumers();
                 case GROUPS -> groups();
                 case BROKERS -> brokers();
             };
-            growth.draw(out.resolve(across + ".png"));
-            text.append("## %s%n%n%s%n![](%s.png)%n%n".formatted(growth.title(), growth.table(), across));
+            curves.draw(out.resolve(dimension + ".png"));
+            text.append("## %s%n%n%s%n![](%s.png)%n%n".formatted(curves.title(), curves.table(), dimension));
         }
         Files.writeString(out.resolve("README.md"), text);
         System.out.print(text);
         return CommandLine.ExitCode.OK;
     }
 
-    private Growth partitions() throws IOException, InterruptedException, ExecutionException {
-        var growth = new Growth("Three nodes with partitions that nobody uses", "partitions");
+    private ScalingCurves partitions() throws IOException, InterruptedException, ExecutionException {
+        var curves = new ScalingCurves("Three nodes with partitions that nobody uses", "partitions");
         try (var cluster = Contender.PAGE_CACHE.start(3)) {
             cluster.createTopic(PROBE, 1, 3, Map.of());
             int before = 0;
             for (int count : partitions) {
                 IdlePartitions.grow(cluster, before, count);
                 before = count;
-                measure(growth, count, cluster);
-                new Upsets(cluster, growth, count).measure();
+                measure(curves, count, cluster);
+                new OperationTimings(cluster, curves, count).measure();
             }
         }
-        return growth;
+        return curves;
     }
 
-    private Growth connections() throws IOException, InterruptedException, ExecutionException {
-        var growth = new Growth("Three nodes with consumers that wait, each asking twice a second", "connections");
+    private ScalingCurves connections() throws IOException, InterruptedException, ExecutionException {
+        var curves = new ScalingCurves("Three nodes with consumers that wait, each asking twice a second", "connections");
         try (var cluster = Contender.PAGE_CACHE.start(3)) {
             cluster.createTopic(PROBE, 1, 3, Map.of());
             cluster.createTopic(EMPTY, 30, 3, Map.of());
             for (int count : connections) {
                 try (var _ = new WaitingConsumers(cluster, EMPTY, count)) {
-                    measure(growth, count, cluster);
+                    measure(curves, count, cluster);
                 }
             }
         }
-        return growth;
+        return curves;
     }
 
-    private Growth consumers() throws IOException, InterruptedException, ExecutionException {
-        var growth = new Growth("One group whose consumers join at once, as many as partitions", "consumers");
+    private ScalingCurves consumers() throws IOException, InterruptedException, ExecutionException {
+        var curves = new ScalingCurves("One group whose consumers join at once, as many as partitions", "consumers");
         for (int count : consumers) {
-            gather(growth, count, 1, count);
+            measureGroups(curves, count, 1, count);
         }
-        return growth;
+        return curves;
     }
 
-    private Growth groups() throws IOException, InterruptedException, ExecutionException {
-        var growth = new Growth("Groups of five consumers that join at once", "groups");
+    private ScalingCurves groups() throws IOException, InterruptedException, ExecutionException {
+        var curves = new ScalingCurves("Groups of five consumers that join at once", "groups");
         for (int count : groups) {
-            gather(growth, count, count, CONSUMERS_PER_GROUP);
+            measureGroups(curves, count, count, CONSUMERS_PER_GROUP);
         }
-        return growth;
+        return curves;
     }
 
-    private void gather(Growth growth, int number, int count, int membersEach)
+    private void measureGroups(ScalingCurves curves, int number, int count, int membersEach)
             throws IOException, InterruptedException, ExecutionException {
         try (var cluster = Contender.PAGE_CACHE.start(3)) {
             cluster.createTopic(EMPTY, membersEach, 1, Map.of());
             FirstWrites.await(cluster, EMPTY, membersEach);
             for (GroupType protocol : List.of(GroupType.CLASSIC, GroupType.CONSUMER)) {
-                try (var crowd = new Crowd(cluster, protocol, EMPTY, count, membersEach)) {
+                try (var fleet = new GroupMemberFleet(cluster, protocol, EMPTY, count, membersEach)) {
                     String name = protocol.toString().toLowerCase(Locale.ROOT);
                     CpuTime before = CpuTime.of(cluster);
-                    long began = System.nanoTime();
-                    crowd.join();
-                    growth.add(
+                    long start = System.nanoTime();
+                    fleet.join();
+                    curves.add(
                             number,
                             name + ": until each has its partition",
                             Unit.SECONDS,
-                            (System.nanoTime() - began) / 1e9);
-                    growth.add(
+                            (System.nanoTime() - start) / 1e9);
+                    curves.add(
                             number,
                             name + ": all nodes meanwhile",
                             Unit.CPU_SECONDS,
                             CpuTime.of(cluster).since(before).sum());
-                    growth.add(number, name + ": a node afterwards", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
+                    curves.add(number, name + ": a node afterwards", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
                 }
             }
         }
@@ -223,28 +223,28 @@ final class Scale implements Callable<Integer> {
                 / cluster.nodes().size();
     }
 
-    private void measure(Growth growth, int number, ProcessCluster cluster) throws InterruptedException {
+    private void measure(ScalingCurves curves, int number, ProcessCluster cluster) throws InterruptedException {
         Thread.sleep(Duration.ofSeconds(settlingSeconds));
-        growth.add(number, "a node at rest", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
+        curves.add(number, "a node at rest", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
         var pids = cluster.nodes().stream().map(NodeProcess::pid).toList();
-        growth.add(
+        curves.add(
                 number,
                 "its memory",
                 Unit.MIB,
-                pids.stream().mapToDouble(Proc::residentMiB).average().orElseThrow());
+                pids.stream().mapToDouble(ProcessStats::residentMiB).average().orElseThrow());
         var latency = new SyncProducers.Order(cluster.bootstrap(), PROBE, 1, 100, 1, seconds, pids)
                 .run()
                 .latency();
-        growth.add(number, "a record's way, p50", Unit.MS, latency.p50Ms());
-        growth.add(number, "a record's way, p99", Unit.MS, latency.p99Ms());
+        curves.add(number, "a record's way, p50", Unit.MS, latency.p50Ms());
+        curves.add(number, "a record's way, p99", Unit.MS, latency.p99Ms());
     }
 
-    private Growth brokers() {
-        var growth = new Growth(
+    private ScalingCurves brokers() {
+        var curves = new ScalingCurves(
                 "Simulated brokers, each leading %d partitions that nobody uses".formatted(PARTITIONS_PER_BROKER),
                 "brokers");
         for (int count : brokers) {
-            var cluster = new CalmCluster(count);
+            var cluster = new FaultFreeCluster(count);
             cluster.createTopic("idle", count * PARTITIONS_PER_BROKER, 3);
             // Also gives the JVM time to compile.
             cluster.run(seconds * SIMULATED_SECOND);
@@ -252,9 +252,9 @@ final class Scale implements Callable<Integer> {
             long cpu = THREADS.getCurrentThreadCpuTime();
             cluster.run(seconds * SIMULATED_SECOND);
             double measured = (double) count * seconds;
-            growth.add(count, "a broker's part in a second", Unit.MESSAGES, (cluster.messages() - messages) / measured);
-            growth.add(count, "the same", Unit.CPU_MS, (THREADS.getCurrentThreadCpuTime() - cpu) / 1e6 / measured);
+            curves.add(count, "a broker's part in a second", Unit.MESSAGES, (cluster.messages() - messages) / measured);
+            curves.add(count, "the same", Unit.CPU_MS, (THREADS.getCurrentThreadCpuTime() - cpu) / 1e6 / measured);
         }
-        return growth;
+        return curves;
     }
 }

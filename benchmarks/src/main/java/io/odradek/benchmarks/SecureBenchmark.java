@@ -1,12 +1,12 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CpuTime;
-import io.odradek.benchmarks.load.LogIns;
+import io.odradek.benchmarks.load.LoginLoad;
 import io.odradek.benchmarks.load.WarmClients;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.cluster.SealedListener;
+import io.odradek.it.cluster.SecureListeners;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,20 +31,20 @@ record SecureBenchmark(int seconds) implements Benchmark {
             Map.of("min.insync.replicas", "2", "retention.bytes", "1000000000");
 
     /** Users take many short turns, in changing order: what the computer does beside it falls on all of them. */
-    private static final int TURNS_PER_SECOND = 3;
+    private static final int SLICES_PER_SECOND = 3;
 
-    private static final int WRITTEN_IN_A_TURN = 10_000;
-    private static final int READ_IN_A_TURN = 100_000;
+    private static final int WRITTEN_PER_SLICE = 10_000;
+    private static final int READ_PER_SLICE = 100_000;
 
     /** A difference of one percent shows only between turns of milliseconds that follow each other, and in many of them. */
     private static final int PAIRS_PER_SECOND = 100;
 
-    private static final int WRITTEN_IN_A_PAIR = 500;
+    private static final int WRITTEN_PER_PAIR = 500;
 
     /** Who uses the cluster, and what was measured of it so far. */
-    private record User(String how, WarmClients clients, Sum written, Sum read) {
-        User(String how, Properties settings) {
-            this(how, new WarmClients(settings, TOPIC), new Sum(), new Sum());
+    private record User(String label, WarmClients clients, Totals written, Totals read) {
+        User(String label, Properties settings) {
+            this(label, new WarmClients(settings, TOPIC), new Totals(), new Totals());
         }
     }
 
@@ -53,61 +53,61 @@ record SecureBenchmark(int seconds) implements Benchmark {
     }
 
     /** Of several turns; confined to the benchmark's thread. */
-    private static final class Sum {
+    private static final class Totals {
         private long nanos;
         private double cpuSeconds;
         private long records;
 
         private void add(ProcessCluster cluster, long count, Load load) throws Exception {
             CpuTime before = CpuTime.of(cluster);
-            long began = System.nanoTime();
+            long start = System.nanoTime();
             load.run();
-            nanos += System.nanoTime() - began;
+            nanos += System.nanoTime() - start;
             cpuSeconds += CpuTime.of(cluster).since(before).sum();
             records += count;
         }
 
-        private void tell(Turn turn, String what) {
-            turn.add(what, Unit.RECORDS_PER_SECOND, records / (nanos / 1e9));
-            turn.add(what + ": all nodes", Unit.CPU_SECONDS_PER_GB, cpuSeconds / (records * (RECORD_BYTES / 1e9)));
+        private void report(Trial trial, String label) {
+            trial.add(label, Unit.RECORDS_PER_SECOND, records / (nanos / 1e9));
+            trial.add(label + ": all nodes", Unit.CPU_SECONDS_PER_GB, cpuSeconds / (records * (RECORD_BYTES / 1e9)));
         }
     }
 
     @Override
-    public void run(Turn turn) throws Exception {
-        var sealed = SealedListener.with(
+    public void run(Trial trial) throws Exception {
+        var secureListener = SecureListeners.with(
                 Path.of("benchmarks/target/keys"), new Distribution(Path.of("deploy/target/odradek")));
-        var settings = new HashMap<>(sealed.settings());
+        var settings = new HashMap<>(secureListener.settings());
         // The system's: the servers' defaults differ.
         settings.put("socket.send.buffer.bytes", "-1");
-        var cluster = turn.warm(settings, warm -> warmUp(warm, sealed));
-        for (User user : use(cluster, sealed)) {
-            user.written.tell(turn, user.how + ", write");
-            user.read.tell(turn, user.how + ", read");
+        var cluster = trial.warm(settings, warm -> warmUp(warm, secureListener));
+        for (User user : runUsers(cluster, secureListener)) {
+            user.written.report(trial, user.label + ", write");
+            user.read.report(trial, user.label + ", read");
         }
-        turn.add("write rate with ACLs, of that without", Unit.PERCENT, 100 * rateWithAcls(cluster, sealed));
+        trial.add("write rate with ACLs, of that without", Unit.PERCENT, 100 * rateWithAcls(cluster, secureListener));
         CpuTime before = CpuTime.of(cluster);
-        LogIns.make(LOGINS, cluster, sealed);
-        turn.add("a log-in", Unit.CPU_MS, CpuTime.of(cluster).since(before).sum() * 1_000 / LOGINS);
+        LoginLoad.perform(LOGINS, cluster, secureListener);
+        trial.add("a log-in", Unit.CPU_MS, CpuTime.of(cluster).since(before).sum() * 1_000 / LOGINS);
     }
 
-    private List<User> use(ProcessCluster cluster, SealedListener listener) throws Exception {
+    private List<User> runUsers(ProcessCluster cluster, SecureListeners listener) throws Exception {
         List<User> users = List.of(
                 new User("plain", settings(listener, "PLAINTEXT", cluster.bootstrap())),
-                new User("SCRAM and ACLs", settings(listener, "SASL_PLAINTEXT", SealedListener.inPlain(cluster))),
-                new User("SCRAM, TLS and ACLs", settings(listener, "SASL_SSL", SealedListener.bootstrap(cluster))));
+                new User("SCRAM and ACLs", settings(listener, "SASL_PLAINTEXT", SecureListeners.plaintextBootstrap(cluster))),
+                new User("SCRAM, TLS and ACLs", settings(listener, "SASL_SSL", SecureListeners.bootstrap(cluster))));
         try {
             for (User user : users) {
-                user.clients.write(WRITTEN_IN_A_TURN, RECORD_BYTES);
-                user.clients.read(WRITTEN_IN_A_TURN);
+                user.clients.write(WRITTEN_PER_SLICE, RECORD_BYTES);
+                user.clients.read(WRITTEN_PER_SLICE);
             }
             List<User> order = new ArrayList<>(users);
-            for (int i = 0; i < TURNS_PER_SECOND * seconds; i++) {
+            for (int i = 0; i < SLICES_PER_SECOND * seconds; i++) {
                 Collections.rotate(order, 1);
                 for (User user : order) {
                     user.written.add(
-                            cluster, WRITTEN_IN_A_TURN, () -> user.clients.write(WRITTEN_IN_A_TURN, RECORD_BYTES));
-                    user.read.add(cluster, READ_IN_A_TURN, () -> user.clients.read(READ_IN_A_TURN));
+                            cluster, WRITTEN_PER_SLICE, () -> user.clients.write(WRITTEN_PER_SLICE, RECORD_BYTES));
+                    user.read.add(cluster, READ_PER_SLICE, () -> user.clients.read(READ_PER_SLICE));
                 }
             }
         } finally {
@@ -117,14 +117,14 @@ record SecureBenchmark(int seconds) implements Benchmark {
     }
 
     /** The rate of a user who needs ACLs to that of a super user, for whom none is looked at: the median of many pairs. */
-    private double rateWithAcls(ProcessCluster cluster, SealedListener listener) throws Exception {
+    private double rateWithAcls(ProcessCluster cluster, SecureListeners listener) throws Exception {
         double[] ratios = new double[PAIRS_PER_SECOND * seconds];
-        try (var free = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC);
-                var judged =
-                        new WarmClients(settings(listener, "SASL_PLAINTEXT", SealedListener.inPlain(cluster)), TOPIC)) {
+        try (var superUser = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC);
+                var withAcls =
+                        new WarmClients(settings(listener, "SASL_PLAINTEXT", SecureListeners.plaintextBootstrap(cluster)), TOPIC)) {
             for (int i = 0; i < ratios.length; i++) {
                 // Each is first by turns.
-                ratios[i] = i % 2 == 0 ? nanos(free) / nanos(judged) : 1 / (nanos(judged) / nanos(free));
+                ratios[i] = i % 2 == 0 ? nanos(superUser) / nanos(withAcls) : 1 / (nanos(withAcls) / nanos(superUser));
             }
         }
         Arrays.sort(ratios);
@@ -132,26 +132,26 @@ record SecureBenchmark(int seconds) implements Benchmark {
     }
 
     private static double nanos(WarmClients clients) throws Exception {
-        long began = System.nanoTime();
-        clients.write(WRITTEN_IN_A_PAIR, RECORD_BYTES);
-        return (double) (System.nanoTime() - began);
+        long start = System.nanoTime();
+        clients.write(WRITTEN_PER_PAIR, RECORD_BYTES);
+        return (double) (System.nanoTime() - start);
     }
 
-    private static Properties settings(SealedListener listener, String protocol, String bootstrap) {
+    private static Properties settings(SecureListeners listener, String protocol, String bootstrap) {
         Properties settings = listener.clientSettings();
         settings.put("security.protocol", protocol);
         settings.put("bootstrap.servers", bootstrap);
         return settings;
     }
 
-    private void warmUp(ProcessCluster cluster, SealedListener listener) throws Exception {
-        listener.admit(cluster);
+    private void warmUp(ProcessCluster cluster, SecureListeners listener) throws Exception {
+        listener.createUser(cluster);
         cluster.createTopic(TOPIC, 1, 3, TOPIC_SETTINGS);
         try (var first = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC)) {
-            first.write(READ_IN_A_TURN, RECORD_BYTES);
+            first.write(READ_PER_SLICE, RECORD_BYTES);
         }
-        LogIns.make(LOGINS_TO_WARM_UP, cluster, listener);
-        use(cluster, listener);
-        use(cluster, listener);
+        LoginLoad.perform(LOGINS_TO_WARM_UP, cluster, listener);
+        runUsers(cluster, listener);
+        runUsers(cluster, listener);
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.ApacheTools;
-import io.odradek.benchmarks.load.ShareWorkers;
+import io.odradek.benchmarks.load.ShareConsumerLoad;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -18,11 +18,11 @@ record ShareBenchmark(int seconds) implements Benchmark {
     private static final int WARM_UP_RUNS = 3;
 
     @Override
-    public void run(Turn turn) throws Exception {
-        var cluster = turn.warm(this::warmUp);
-        ShareWorkers.Report report = work(cluster, "round-" + turn.round());
-        turn.add("20 workers, 1 partition", Unit.RECORDS_PER_SECOND, report.records() / report.seconds());
-        turn.add(
+    public void run(Trial trial) throws Exception {
+        var cluster = trial.warm(this::warmUp);
+        ShareConsumerLoad.Report report = work(cluster, "round-" + trial.round());
+        trial.add("20 workers, 1 partition", Unit.RECORDS_PER_SECOND, report.records() / report.seconds());
+        trial.add(
                 "20 workers, 1 partition: all nodes",
                 Unit.CPU_SECONDS_PER_MILLION,
                 report.cpuSeconds() / report.records() * 1e6);
@@ -30,16 +30,16 @@ record ShareBenchmark(int seconds) implements Benchmark {
 
     private void warmUp(ProcessCluster cluster) throws Exception {
         cluster.createTopic(TOPIC, 1, 3, Map.of("min.insync.replicas", "2"));
-        new ApacheTools(cluster).produce(new ApacheTools.Stream(TOPIC, RECORD_BYTES, List.of("acks=all")), records());
+        new ApacheTools(cluster).produce(new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("acks=all")), records());
         for (int run = 0; run < WARM_UP_RUNS; run++) {
             work(cluster, "warm-up-" + run);
         }
     }
 
-    private ShareWorkers.Report work(ProcessCluster cluster, String group) throws Exception {
+    private ShareConsumerLoad.Report work(ProcessCluster cluster, String group) throws Exception {
         ShareAdmin.fromEarliest(cluster.admin(), group, Map.of());
         List<Long> nodes = cluster.nodes().stream().map(NodeProcess::pid).toList();
-        return new ShareWorkers.Order(cluster.bootstrap(), group, TOPIC, WORKERS, records(), nodes).run();
+        return new ShareConsumerLoad.Order(cluster.bootstrap(), group, TOPIC, WORKERS, records(), nodes).run();
     }
 
     private long records() {

@@ -1,6 +1,6 @@
 package io.odradek.benchmarks;
 
-import io.odradek.benchmarks.load.Proc;
+import io.odradek.benchmarks.load.ProcessStats;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.ApiVersionsProbe;
 import io.odradek.it.cluster.Await;
@@ -13,28 +13,28 @@ import java.util.Optional;
  */
 final class StartBenchmark implements Benchmark {
     private static final int STARTS = 3;
-    private static final Duration REST = Duration.ofSeconds(8);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(8);
 
     @Override
-    public void run(Turn turn) {
-        try (var cluster = turn.contender().formatted(1)) {
+    public void run(Trial trial) {
+        try (var cluster = trial.contender().formatted(1)) {
             NodeProcess node = cluster.node(1);
             for (int i = 0; i < STARTS; i++) {
-                long begun = System.nanoTime();
+                long start = System.nanoTime();
                 node.start();
-                long answered = ApiVersionsProbe.firstAnswerNanos(node.config().kafkaPort(), Duration.ofSeconds(60));
-                turn.add("start of a node to its first answer", Unit.MS, (answered - begun) / 1e6);
+                long respondedNanos = ApiVersionsProbe.firstResponseNanos(node.config().kafkaPort(), Duration.ofSeconds(60));
+                trial.add("start of a node to its first answer", Unit.MS, (respondedNanos - start) / 1e6);
                 if (i < STARTS - 1) {
                     node.stop(Duration.ofSeconds(60));
                 }
             }
             cluster.awaitWhole();
-            long rested = System.nanoTime() + REST.toNanos();
+            long idleUntil = System.nanoTime() + IDLE_TIME.toNanos();
             double resident = Await.value(
                     "a rest",
-                    REST.multipliedBy(2),
-                    () -> System.nanoTime() > rested ? Optional.of(Proc.residentMiB(node.pid())) : Optional.empty());
-            turn.add("resident memory of a node at rest", Unit.MIB, resident);
+                    IDLE_TIME.multipliedBy(2),
+                    () -> System.nanoTime() > idleUntil ? Optional.of(ProcessStats.residentMiB(node.pid())) : Optional.empty());
+            trial.add("resident memory of a node at rest", Unit.MIB, resident);
         }
     }
 }

@@ -25,35 +25,35 @@ record TransactionsBenchmark(int seconds) implements Benchmark {
     private static final int WARM_UP_SECONDS = 20;
 
     @Override
-    public void run(Turn turn) throws Exception {
-        var cluster = turn.warm(TransactionsBenchmark::warmUp);
+    public void run(Trial trial) throws Exception {
+        var cluster = trial.warm(TransactionsBenchmark::warmUp);
         for (int size : SIZES) {
-            String topic = "round-%d-of-%d".formatted(turn.round(), size);
+            String topic = "round-%d-of-%d".formatted(trial.round(), size);
             cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
             var report = load(cluster, topic, size, PRODUCERS, seconds);
             double records = (double) report.records() * size;
             String name = String.format(Locale.ROOT, "%,d record%s", size, size == 1 ? "" : "s");
-            turn.add(name, Unit.RECORDS_PER_SECOND, records / report.seconds());
-            turn.add(
+            trial.add(name, Unit.RECORDS_PER_SECOND, records / report.seconds());
+            trial.add(
                     name + ": all nodes",
                     Unit.CPU_SECONDS_PER_MILLION,
                     report.cpu().sum() / records * 1e6);
             if (size == READ) {
-                consume(turn, cluster, topic, (long) records, "read_committed");
-                consume(turn, cluster, topic, (long) records, "read_uncommitted");
+                consume(trial, cluster, topic, (long) records, "read_committed");
+                consume(trial, cluster, topic, (long) records, "read_uncommitted");
             }
             Latency alone = load(cluster, topic, size, 1, seconds).latency();
-            turn.add(name + ", commit: p50", Unit.MS, alone.p50Ms());
-            turn.add(name + ", commit: p99", Unit.MS, alone.p99Ms());
+            trial.add(name + ", commit: p50", Unit.MS, alone.p50Ms());
+            trial.add(name + ", commit: p99", Unit.MS, alone.p99Ms());
         }
     }
 
-    private static void consume(Turn turn, ProcessCluster cluster, String topic, long records, String isolation) {
+    private static void consume(Trial trial, ProcessCluster cluster, String topic, long records, String isolation) {
         CpuTime before = CpuTime.of(cluster);
         Consumed consumed = new ApacheTools(cluster).consume(topic, records, List.of("isolation.level=" + isolation));
         double cpu = CpuTime.of(cluster).since(before).sum();
-        turn.add(isolation, Unit.RECORDS_PER_SECOND, consumed.perSecond());
-        turn.add(isolation + ": all nodes", Unit.CPU_SECONDS_PER_MILLION, cpu / consumed.records() * 1e6);
+        trial.add(isolation, Unit.RECORDS_PER_SECOND, consumed.perSecond());
+        trial.add(isolation + ": all nodes", Unit.CPU_SECONDS_PER_MILLION, cpu / consumed.records() * 1e6);
     }
 
     private static void warmUp(ProcessCluster cluster) throws Exception {

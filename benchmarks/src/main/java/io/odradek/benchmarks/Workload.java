@@ -23,16 +23,16 @@ enum Workload {
     MIRROR,
     IDLE;
 
-    Benchmark benchmark(Options options) {
+    Benchmark benchmark(ComparisonOptions options) {
         return switch (this) {
             case START -> new StartBenchmark();
-            case COLD -> new ColdBenchmark(options.coldSeconds);
+            case COLD -> new ColdStartBenchmark(options.coldSeconds);
             case THROUGHPUT -> new ThroughputBenchmark(options.seconds);
-            case TINY -> new TinyBenchmark(options.seconds);
+            case TINY -> new SingleRecordBenchmark(options.seconds);
             case CONSUME -> new ConsumeBenchmark(options.seconds);
             case SHARE -> new ShareBenchmark(options.seconds);
             case LATENCY -> new LatencyBenchmark(options.seconds);
-            case TAILS -> new TailsBenchmark(options.tailMinutes, options.tailRate);
+            case TAILS -> new TailLatencyBenchmark(options.tailMinutes, options.tailRate);
             case TRANSACTIONS -> new TransactionsBenchmark(options.seconds);
             case SECURE -> new SecureBenchmark(options.seconds);
             case QUOTA -> new QuotaBenchmark();

@@ -7,7 +7,7 @@ import io.odradek.controller.image.ScramHash;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.state.ControllerSettings;
-import io.odradek.controller.state.Patience;
+import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.raft.RaftConfig;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param quorum its place among the controllers
  * @param metadataDir holds the metadata log and nothing else
  * @param electionTimeoutMs {@code controller.quorum.election.timeout.ms}
- * @param patience how long brokers may be silent that have not told this controller
+ * @param sessionTimeouts how long brokers may be silent that have not told this controller
  * @param staticConfigs the process's own configs, by broker name; they are the defaults of topic
  *     configs ({@code min.insync.replicas}, {@code log.retention.hours} ...) and of new topics
  *     ({@code num.partitions}, {@code default.replication.factor}), and steer {@code
@@ -50,7 +50,7 @@ public record ControllerConfig(
         QuorumConfig quorum,
         Path metadataDir,
         long electionTimeoutMs,
-        Patience patience,
+        BrokerSessionTimeouts sessionTimeouts,
         Map<String, String> staticConfigs,
         InitialUsers users,
         ByteString imported,
@@ -58,7 +58,7 @@ public record ControllerConfig(
         ForwardChecks checks) {
 
     /** For followers that lag a little: this part of what lies between two snapshots. */
-    private static final int RETAINED_PART = 5;
+    private static final int RETAINED_BYTES_DIVISOR = 5;
 
     public ControllerConfig {
         staticConfigs = Collections.unmodifiableMap(new TreeMap<>(staticConfigs));
@@ -73,7 +73,7 @@ public record ControllerConfig(
             QuorumConfig quorum,
             Path metadataDir,
             long electionTimeoutMs,
-            Patience patience,
+            BrokerSessionTimeouts sessionTimeouts,
             Map<String, String> staticConfigs,
             InitialUsers users,
             ByteString imported,
@@ -86,7 +86,7 @@ public record ControllerConfig(
                 quorum,
                 metadataDir,
                 electionTimeoutMs,
-                patience,
+                sessionTimeouts,
                 staticConfigs,
                 users,
                 imported,
@@ -103,7 +103,7 @@ public record ControllerConfig(
             QuorumConfig quorum,
             Path metadataDir,
             long electionTimeoutMs,
-            Patience patience,
+            BrokerSessionTimeouts sessionTimeouts,
             Map<String, String> staticConfigs,
             InitialUsers users,
             ByteString imported) {
@@ -115,7 +115,7 @@ public record ControllerConfig(
                 quorum,
                 metadataDir,
                 electionTimeoutMs,
-                patience,
+                sessionTimeouts,
                 staticConfigs,
                 users,
                 imported,
@@ -131,7 +131,7 @@ public record ControllerConfig(
             QuorumConfig quorum,
             Path metadataDir,
             long electionTimeoutMs,
-            Patience patience,
+            BrokerSessionTimeouts sessionTimeouts,
             Map<String, String> staticConfigs,
             InitialUsers users) {
         this(
@@ -142,7 +142,7 @@ public record ControllerConfig(
                 quorum,
                 metadataDir,
                 electionTimeoutMs,
-                patience,
+                sessionTimeouts,
                 staticConfigs,
                 users,
                 ByteString.EMPTY);
@@ -170,7 +170,7 @@ public record ControllerConfig(
         return new RaftConfig.Snapshots(
                 bytes,
                 ageMs == 0 ? RaftConfig.Snapshots.NEVER_MS : ageMs,
-                retained < 0 ? bytes / RETAINED_PART : retained);
+                retained < 0 ? bytes / RETAINED_BYTES_DIVISOR : retained);
     }
 
     ControllerSettings settings() {
@@ -181,7 +181,7 @@ public record ControllerConfig(
         if (quorum.dynamic()) {
             features.put("kraft.version", 1);
         }
-        return new ControllerSettings(clusterId, staticConfigs, patience, features, credentials()).importing(imported);
+        return new ControllerSettings(clusterId, staticConfigs, sessionTimeouts, features, credentials()).importing(imported);
     }
 
     private Map<ScramUser, ScramCredential> credentials() {

@@ -5,8 +5,8 @@ import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.image.config.AuthorizerKeys;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.LivenessProbe;
-import io.odradek.controller.runtime.TokenExpiry;
-import io.odradek.controller.runtime.Watch;
+import io.odradek.controller.runtime.DelegationTokenExpiry;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.server.ControlServer;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
@@ -42,7 +42,7 @@ public final class ControllerCore {
      * @param io runs the file operations of the metadata log, one at a time
      * @param fatal called when the controller had to stop itself; its process must end
      */
-    public record Ground(Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {}
+    public record ControllerContext(Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {}
 
     private ControllerCore(ControllerLoop loop, RaftNode raft, ControlServiceGrpc.AsyncService service) {
         this.loop = loop;
@@ -58,34 +58,34 @@ public final class ControllerCore {
      * @throws IOException when the directory cannot be used; its message says what to do
      */
     public static ControllerCore open(
-            ControllerConfig config, Ground ground, LivenessProbe probe, Function<Watch, RaftTransport> transport)
+            ControllerConfig config, ControllerContext context, LivenessProbe probe, Function<BrokerLivenessMonitor, RaftTransport> transport)
             throws IOException {
-        return open(config, ground, probe, transport, (core, input, outputs, now) -> {});
+        return open(config, context, probe, transport, (core, input, outputs, now) -> {});
     }
 
     /** The same, with every step of raft watched. */
     public static ControllerCore open(
             ControllerConfig config,
-            Ground ground,
+            ControllerContext context,
             LivenessProbe probe,
-            Function<Watch, RaftTransport> transport,
+            Function<BrokerLivenessMonitor, RaftTransport> transport,
             NodeTrace trace)
             throws IOException {
-        ControllerLoop loop = new ControllerLoop(ground.shard(), config.settings(), ground.random());
+        ControllerLoop loop = new ControllerLoop(context.shard(), config.settings(), context.random());
         // Until the log tells of others.
         loop.votersChanged(config.quorum().voters());
-        Watch watch = new Watch(ground.shard(), loop, probe);
-        TokenExpiry _ = new TokenExpiry(ground.shard(), loop);
+        BrokerLivenessMonitor livenessMonitor = new BrokerLivenessMonitor(context.shard(), loop, probe);
+        DelegationTokenExpiry _ = new DelegationTokenExpiry(context.shard(), loop);
         RaftNode raft = RaftNode.open(
                 config.raft(),
                 loop,
                 new RaftNode.Ground(
-                        ground.disk(),
-                        ground.shard(),
-                        ground.io(),
-                        transport.apply(watch),
-                        ground.random(),
-                        ground.fatal()),
+                        context.disk(),
+                        context.shard(),
+                        context.io(),
+                        transport.apply(livenessMonitor),
+                        context.random(),
+                        context.fatal()),
                 trace);
         loop.attach(raft);
         loop.checkForwardedRequests(config.checks());
@@ -98,7 +98,7 @@ public final class ControllerCore {
                 loop,
                 raft,
                 ControlServer.service(
-                        ground.shard(), loop, watch, raft, config.quorum().listenerName()));
+                        context.shard(), loop, livenessMonitor, raft, config.quorum().listenerName()));
     }
 
     /** Takes part in the quorum. */

@@ -4,15 +4,15 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.runtime.Watch;
-import io.odradek.controller.runtime.Workers;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.ControllerThreads;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.controller.server.ControlServer;
 import io.odradek.controller.server.GrpcRaftTransport;
 import io.odradek.controller.server.TcpLivenessProbe;
-import io.odradek.controller.server.VoterUpkeep;
+import io.odradek.controller.server.VoterSetReconciler;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.PatientDisk;
+import io.odradek.log.io.RetryingDisk;
 import io.odradek.log.shard.Shard;
 import io.odradek.log.shard.Turn;
 import io.odradek.raft.RaftStatus;
@@ -119,23 +119,23 @@ public final class ControllerNode implements AutoCloseable {
         int id = config.nodeId();
         Consumer<Throwable> once = once(fatal);
         ShardThread shard = new ShardThread("controller-" + id, once);
-        ExecutorService disk = Workers.disk(id);
+        ExecutorService disk = ControllerThreads.disk(id);
         AtomicReference<@Nullable ControllerCore> running = new AtomicReference<>();
         // Its process may serve brokers' clients: want of room is no reason to end. But the quorum
         // is better led by who can write.
-        PatientDisk patient = new PatientDisk(files, () -> handOn(shard, running.get()));
-        ExecutorService network = Workers.network();
+        RetryingDisk retryingDisk = new RetryingDisk(files, () -> resignLeadership(shard, running.get()));
+        ExecutorService network = ControllerThreads.network();
         EventLoopGroup loops =
-                new MultiThreadIoEventLoopGroup(1, Workers.named("controller-net-" + id), NioIoHandler.newFactory());
+                new MultiThreadIoEventLoopGroup(1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
         try {
             AtomicReference<GrpcRaftTransport> built = new AtomicReference<>();
             ControllerCore core = ControllerCore.open(
                     config,
-                    new ControllerCore.Ground(patient, shard, disk, random(), once),
+                    new ControllerCore.ControllerContext(retryingDisk, shard, disk, random(), once),
                     new TcpLivenessProbe(network),
-                    watch -> built.updateAndGet(_ -> raftTransport(config, shard, loops, watch, access)));
+                    livenessMonitor -> built.updateAndGet(_ -> raftTransport(config, shard, loops, livenessMonitor, access)));
             GrpcRaftTransport transport = Objects.requireNonNull(built.get(), "built by open");
-            ControlAccess.Facts facts = new ControlAccess.Facts(
+            ControlAccess.ListenerContext controllerView = new ControlAccess.ListenerContext(
                     core::committed,
                     core::leaderId,
                     core::isSecurityLegacy,
@@ -147,12 +147,12 @@ public final class ControllerNode implements AutoCloseable {
                     loops,
                     transport,
                     core.service(),
-                    access.accepting().apply(facts));
+                    access.serverCredentials().apply(controllerView));
             running.set(core);
             shard.start();
             core.start();
             if (config.quorum().dynamic()) {
-                new VoterUpkeep(id, shard, core.raft(), transport).start();
+                new VoterSetReconciler(id, shard, core.raft(), transport).start();
             }
             return new ControllerNode(shard, disk, network, loops, core, transport, server);
         } catch (IOException | RuntimeException e) {
@@ -164,14 +164,14 @@ public final class ControllerNode implements AutoCloseable {
         }
     }
 
-    private static void handOn(Shard shard, @Nullable ControllerCore core) {
+    private static void resignLeadership(Shard shard, @Nullable ControllerCore core) {
         if (core != null) {
             shard.execute(() -> core.raft().transferLeadership(() -> {}));
         }
     }
 
     private static GrpcRaftTransport raftTransport(
-            ControllerConfig config, Shard shard, EventLoopGroup loops, Watch watch, ControlAccess access) {
+            ControllerConfig config, Shard shard, EventLoopGroup loops, BrokerLivenessMonitor livenessMonitor, ControlAccess access) {
         QuorumConfig quorum = config.quorum();
         return new GrpcRaftTransport(
                 new GrpcRaftTransport.Self(config.nodeId(), config.clusterId(), quorum.self()),
@@ -179,8 +179,8 @@ public final class ControllerNode implements AutoCloseable {
                 quorum.bootstrap(),
                 shard,
                 loops,
-                watch,
-                access.connecting());
+                livenessMonitor,
+                access.channelCredentials());
     }
 
     private static InetSocketAddress listen(ControllerConfig config) {
@@ -190,10 +190,10 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     private static Consumer<Throwable> once(Consumer<Throwable> fatal) {
-        AtomicBoolean told = new AtomicBoolean();
+        AtomicBoolean reported = new AtomicBoolean();
         return problem -> {
             LOG.error("The controller cannot go on", problem);
-            if (told.compareAndSet(false, true)) {
+            if (reported.compareAndSet(false, true)) {
                 fatal.accept(problem);
             }
         };
@@ -209,7 +209,7 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     /** The heartbeat of its shard. */
-    public Turn turn() {
+    public Turn iteration() {
         return shard.turn();
     }
 
@@ -231,9 +231,9 @@ public final class ControllerNode implements AutoCloseable {
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            CountDownLatch handedOn = new CountDownLatch(1);
-            shard.execute(() -> core.raft().transferLeadership(handedOn::countDown));
-            await(handedOn, "handing leadership on");
+            CountDownLatch transferred = new CountDownLatch(1);
+            shard.execute(() -> core.raft().transferLeadership(transferred::countDown));
+            await(transferred, "handing leadership on");
             stop();
         }
     }

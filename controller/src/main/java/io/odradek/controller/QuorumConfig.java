@@ -1,7 +1,7 @@
 package io.odradek.controller;
 
-import io.odradek.controller.server.Address;
-import io.odradek.controller.server.PeerInfo;
+import io.odradek.controller.server.ControllerEndpoint;
+import io.odradek.controller.server.RaftPeerInfo;
 import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftStatus;
 import java.util.List;
@@ -26,8 +26,8 @@ public record QuorumConfig(
         RaftConfig.Quorum kind,
         UUID directoryId,
         List<RaftStatus.Voter> voters,
-        List<Address> bootstrap,
-        Address advertised,
+        List<ControllerEndpoint> bootstrap,
+        ControllerEndpoint advertised,
         String listenerName,
         boolean autoJoin) {
 
@@ -52,7 +52,7 @@ public record QuorumConfig(
     }
 
     /** The same voters for ever, told apart by their ids. */
-    public static QuorumConfig fixed(int nodeId, List<Member> voters, String listenerName) {
+    public static QuorumConfig staticQuorum(int nodeId, List<Member> voters, String listenerName) {
         Member self = voters.stream()
                 .filter(v -> v.id() == nodeId)
                 .findFirst()
@@ -64,7 +64,7 @@ public record QuorumConfig(
                 Member.ANY_DIRECTORY,
                 voters.stream().map(Member::voter).toList(),
                 List.of(),
-                new Address(self.host(), self.port()),
+                new ControllerEndpoint(self.host(), self.port()),
                 listenerName,
                 false);
     }
@@ -73,8 +73,8 @@ public record QuorumConfig(
     public static QuorumConfig dynamic(
             UUID directoryId,
             List<Member> initial,
-            List<Address> bootstrap,
-            Address advertised,
+            List<ControllerEndpoint> bootstrap,
+            ControllerEndpoint advertised,
             String listenerName,
             boolean autoJoin) {
         return new QuorumConfig(
@@ -88,8 +88,8 @@ public record QuorumConfig(
     }
 
     /** What it says to others of itself; nothing where everybody is configured. */
-    Optional<PeerInfo> self() {
-        return dynamic() ? Optional.of(new PeerInfo(directoryId, advertised, autoJoin)) : Optional.empty();
+    Optional<RaftPeerInfo> self() {
+        return dynamic() ? Optional.of(new RaftPeerInfo(directoryId, advertised, autoJoin)) : Optional.empty();
     }
 
     public boolean dynamic() {

@@ -164,7 +164,7 @@ final class ControllerClusterTest {
         Change change = witness.changesAfter(before).getFirst();
         assertTrue(change.getRecordsList().stream().anyMatch(MetadataRecord::hasBrokerChange), () -> change.toString());
         ClusterImage image = witness.image;
-        assertTrue(witness.sees(11).fenced());
+        assertTrue(witness.brokerImage(11).fenced());
         for (PartitionImage partition : image.topic("orders").orElseThrow().partitions()) {
             assertEquals(12, partition.leader());
             assertEquals(List.of(12), partition.isr());
@@ -243,7 +243,7 @@ final class ControllerClusterTest {
     }
 
     @Test
-    void aControllerThatIsKilledTakesNoBrokerForDead() throws Exception {
+    void aKilledControllerFencesNoBroker() throws Exception {
         cluster.close();
         cluster = new TestCluster(directory.resolve("lone"), 1);
         join(11);
@@ -276,7 +276,7 @@ final class ControllerClusterTest {
         long tookMs = (System.nanoTime() - start) / 1_000_000;
         System.out.println("moved after " + tookMs + " ms");
         assertTrue(tookMs < 3000, () -> "it took " + tookMs + " ms");
-        assertFalse(again.sees(12).fenced());
+        assertFalse(again.brokerImage(12).fenced());
     }
 
     @Test
@@ -286,11 +286,11 @@ final class ControllerClusterTest {
         FakeBroker lost =
                 new FakeBroker(11, listener().getLocalPort(), cluster.voters().get(follower - 1));
         brokers.add(lost);
-        SessionResponse answer = lost.register();
-        assertEquals(leader, answer.getNotController().getLeaderId());
+        SessionResponse parsed = lost.register();
+        assertEquals(leader, parsed.getNotController().getLeaderId());
         assertEquals(
                 cluster.voters().get(leader - 1).port(),
-                answer.getNotController().getLeaderPort());
+                parsed.getNotController().getLeaderPort());
         TestCluster.await("the redirect", () -> lost.redirects.equals(List.of(leader)));
         assertEquals(
                 leader,
@@ -301,7 +301,7 @@ final class ControllerClusterTest {
     }
 
     @Test
-    void anOrderlyStopMovesLeadershipsBeforeTheBrokerIsLetGo() throws Exception {
+    void controlledShutdownMovesLeadershipsBeforeTheBrokerMayExit() throws Exception {
         FakeBroker leaving = join(11);
         FakeBroker staying = join(12);
         create(staying, "orders", 4, 2);
@@ -316,8 +316,8 @@ final class ControllerClusterTest {
         assertFalse(leaving.heartbeat(true).getHeartbeatAck().getShouldShutDown());
         staying.heartbeat(false);
         assertTrue(leaving.heartbeat(true).getHeartbeatAck().getShouldShutDown());
-        leaving.goodbye();
-        TestCluster.await("the fencing", () -> staying.sees(11).fenced());
+        leaving.sendGoodbye();
+        TestCluster.await("the fencing", () -> staying.brokerImage(11).fenced());
     }
 
     @Test
@@ -392,13 +392,13 @@ final class ControllerClusterTest {
     }
 
     @Test
-    void aConfiguredVoterCannotSayThatItMoved() throws Exception {
+    void aStaticVoterCannotUpdateItsEndpoint() throws Exception {
         FakeBroker one = join(11);
         int leader = cluster.leader();
         var listener = new UpdateRaftVoterRequest.Listener("CONTROLLER", "127.0.0.1", 1);
-        ErrorCode told = ErrorCode.FENCED_LEADER_EPOCH;
+        ErrorCode error = ErrorCode.FENCED_LEADER_EPOCH;
         // The first answer says which epoch it is.
-        for (int epoch = 0; told == ErrorCode.FENCED_LEADER_EPOCH; ) {
+        for (int epoch = 0; error == ErrorCode.FENCED_LEADER_EPOCH; ) {
             var request = new UpdateRaftVoterRequest(
                     null,
                     epoch,
@@ -408,17 +408,17 @@ final class ControllerClusterTest {
                     new UpdateRaftVoterRequest.KRaftVersionFeature((short) 0, (short) 1));
             short version = 0;
             ForwardResponse response = one.forward(forward(ApiKey.UPDATE_RAFT_VOTER, version, request));
-            var answer = UpdateRaftVoterResponse.read(
+            var parsed = UpdateRaftVoterResponse.read(
                     new WireReader(response.getBody().asReadOnlyByteBuffer()), version);
-            assertEquals(leader, answer.currentLeader().leaderId());
-            epoch = answer.currentLeader().leaderEpoch();
-            told = ErrorCode.forCode(answer.errorCode());
+            assertEquals(leader, parsed.currentLeader().leaderId());
+            epoch = parsed.currentLeader().leaderEpoch();
+            error = ErrorCode.forCode(parsed.errorCode());
         }
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION, told);
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, error);
     }
 
     @Test
-    void aCleanStopHandsLeadershipOn() throws Exception {
+    void aGracefulShutdownTransfersLeadership() throws Exception {
         int old = cluster.leader();
         long start = System.nanoTime();
         cluster.stop(old);
@@ -427,11 +427,11 @@ final class ControllerClusterTest {
     }
 
     @Test
-    void twoBlankControllersLeaveTheLogOfTheIntactOneAlone() throws Exception {
+    void twoBlankControllersDoNotOverwriteTheIntactLog() throws Exception {
         create(join(11), "kept", 1, 1);
-        TestCluster.await("controller 3 has the topic", () -> hasKept(3));
+        TestCluster.await("controller 3 has the topic", () -> hasKeptTopic(3));
         cluster.stop(3);
-        wipeTwo("lost");
+        wipeFirstTwoControllers("lost");
         cluster.start(1);
         cluster.start(2);
         create(join(12), "other", 1, 1);
@@ -449,22 +449,22 @@ final class ControllerClusterTest {
             return System.nanoTime() > until;
         });
 
-        wipeTwo("foreign");
+        wipeFirstTwoControllers("foreign");
         cluster.start(1);
         TestCluster.await(
                 "a vote request of controller 3", () -> System.nanoTime() > until + TimeUnit.SECONDS.toNanos(2));
         cluster.start(2);
-        TestCluster.await("all have the original metadata", () -> hasKept(1) && hasKept(2) && hasKept(3));
+        TestCluster.await("all have the original metadata", () -> hasKeptTopic(1) && hasKeptTopic(2) && hasKeptTopic(3));
     }
 
-    private boolean hasKept(int id) {
+    private boolean hasKeptTopic(int id) {
         return cluster.node(id).image().join().topic("kept").isPresent();
     }
 
-    private void wipeTwo(String aside) throws IOException {
+    private void wipeFirstTwoControllers(String suffix) throws IOException {
         for (int id = 1; id <= 2; id++) {
             cluster.kill(id);
-            Files.move(directory.resolve("metadata-" + id), directory.resolve(aside + id));
+            Files.move(directory.resolve("metadata-" + id), directory.resolve(suffix + id));
         }
     }
 }

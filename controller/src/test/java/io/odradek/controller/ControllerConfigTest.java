@@ -3,7 +3,7 @@ package io.odradek.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.odradek.controller.state.Patience;
+import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.raft.RaftConfig;
@@ -24,10 +24,10 @@ final class ControllerConfigTest {
                 "cluster",
                 "localhost",
                 9093,
-                QuorumConfig.fixed(1, alone, "CONTROLLER"),
+                QuorumConfig.staticQuorum(1, alone, "CONTROLLER"),
                 Path.of("/metadata"),
                 1000,
-                new Patience(9000, 1500),
+                new BrokerSessionTimeouts(9000, 1500),
                 properties,
                 InitialUsers.NONE,
                 ByteString.EMPTY,
@@ -35,7 +35,7 @@ final class ControllerConfigTest {
     }
 
     @Test
-    void theMetadataLogIsKeptAsConfigured() {
+    void theMetadataLogConfigsAreApplied() {
         RaftConfig raft = raft(Map.of(
                 "metadata.log.segment.bytes", "4096",
                 "metadata.log.max.record.bytes.between.snapshots", "50000",

@@ -67,7 +67,7 @@ final class FakeBroker implements AutoCloseable {
         this.channel = NettyChannelBuilder.forAddress(controller.host(), controller.port())
                 .usePlaintext()
                 .build();
-        this.session = ControlServiceGrpc.newStub(channel).session(new SessionEar());
+        this.session = ControlServiceGrpc.newStub(channel).session(new SessionObserver());
         ControlServiceGrpc.newStub(channel)
                 .metadata(
                         MetadataRequest.newBuilder()
@@ -75,10 +75,10 @@ final class FakeBroker implements AutoCloseable {
                                 .setNodeId(id)
                                 .setAfterOffset(image.offset())
                                 .build(),
-                        new MetadataEar());
+                        new MetadataObserver());
     }
 
-    private final class SessionEar implements StreamObserver<SessionResponse> {
+    private final class SessionObserver implements StreamObserver<SessionResponse> {
         @Override
         public void onNext(SessionResponse response) {
             responses.add(response);
@@ -95,7 +95,7 @@ final class FakeBroker implements AutoCloseable {
         }
     }
 
-    private final class MetadataEar implements StreamObserver<MetadataUpdate> {
+    private final class MetadataObserver implements StreamObserver<MetadataUpdate> {
         private ImageBuilder restoring = new ImageBuilder(ClusterImage.EMPTY);
 
         @Override
@@ -203,11 +203,11 @@ final class FakeBroker implements AutoCloseable {
     }
 
     /** What this broker knows of another. */
-    BrokerImage sees(int brokerId) {
+    BrokerImage brokerImage(int brokerId) {
         return Objects.requireNonNull(image.brokers().get(brokerId));
     }
 
-    void goodbye() {
+    void sendGoodbye() {
         session.onNext(SessionRequest.newBuilder()
                 .setGoodbye(Goodbye.getDefaultInstance())
                 .build());

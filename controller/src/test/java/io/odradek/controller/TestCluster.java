@@ -2,7 +2,7 @@ package io.odradek.controller;
 
 import io.odradek.controller.QuorumConfig.Member;
 import io.odradek.controller.server.ControlAccess;
-import io.odradek.controller.state.Patience;
+import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.io.NioDisk;
 import java.io.IOException;
@@ -50,10 +50,10 @@ final class TestCluster implements AutoCloseable {
                 CLUSTER_ID,
                 "127.0.0.1",
                 self.port(),
-                QuorumConfig.fixed(id, voters, "CONTROLLER"),
+                QuorumConfig.staticQuorum(id, voters, "CONTROLLER"),
                 root.resolve("metadata-" + id),
                 1000,
-                new Patience(9000, 1500),
+                new BrokerSessionTimeouts(9000, 1500),
                 Map.of("min.insync.replicas", "2"),
                 InitialUsers.NONE);
         nodes.put(id, ControllerNode.start(config, new NioDisk(), ControlAccess.OPEN, fatal::add));

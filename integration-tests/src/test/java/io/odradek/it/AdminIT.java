@@ -54,7 +54,7 @@ import org.junit.jupiter.api.function.Executable;
 @SideBySide
 @Smoke
 final class AdminIT {
-    private static final Duration SOON = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("admin", 3));
     private final Admin admin = cluster.admin();
@@ -98,10 +98,10 @@ final class AdminIT {
     }
 
     @Test
-    void topicsAreCreatedWhereTheUserSays() throws Exception {
+    void topicsAreCreatedWithAManualAssignment() throws Exception {
         var topic = new NewTopic("placed", Map.of(0, List.of(3, 1), 1, List.of(2, 3)));
         admin.createTopics(List.of(topic)).all().get();
-        Await.until("placed is described", SOON, () -> cluster.leaders("placed").size() == 2);
+        Await.until("placed is described", TIMEOUT, () -> cluster.leaders("placed").size() == 2);
         var replicas = cluster.partitions("placed").stream()
                 .map(p -> p.replicas().stream().map(Node::id).toList())
                 .toList();
@@ -110,7 +110,7 @@ final class AdminIT {
 
     /** The client asks another broker each time. */
     @Test
-    void whatOneBrokerWasToldEveryOtherKnows() throws Exception {
+    void changeMadeThroughOneBrokerIsVisibleOnAllOthers() throws Exception {
         var user = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "known"));
         for (int i = 1; i <= 100; i++) {
             double rate = i;
@@ -124,13 +124,13 @@ final class AdminIT {
     }
 
     @Test
-    void impossibleTopicsAreRefusedByName() throws Exception {
+    void invalidTopicsAreRejectedWithSpecificErrors() throws Exception {
         cluster.createTopic("there", 1, 1, Map.of());
-        refused(TopicExistsException.class, () -> create(new NewTopic("there", 1, (short) 1)));
-        refused(InvalidReplicationFactorException.class, () -> create(new NewTopic("wide", 1, (short) 4)));
-        refused(InvalidPartitionsException.class, () -> create(new NewTopic("none", 0, (short) 1)));
-        refused(InvalidTopicException.class, () -> create(new NewTopic("a/b", 1, (short) 1)));
-        refused(
+        assertRejected(TopicExistsException.class, () -> create(new NewTopic("there", 1, (short) 1)));
+        assertRejected(InvalidReplicationFactorException.class, () -> create(new NewTopic("wide", 1, (short) 4)));
+        assertRejected(InvalidPartitionsException.class, () -> create(new NewTopic("none", 0, (short) 1)));
+        assertRejected(InvalidTopicException.class, () -> create(new NewTopic("a/b", 1, (short) 1)));
+        assertRejected(
                 InvalidConfigurationException.class,
                 () -> create(new NewTopic("odd", 1, (short) 1).configs(Map.of("retention.ms", "soon"))));
         assertFalse(admin.listTopics().names().get().contains("odd"));
@@ -150,8 +150,8 @@ final class AdminIT {
         var id = admin.describeTopics(List.of("brief")).allTopicNames().get().get("brief");
         admin.deleteTopics(List.of("brief")).all().get();
         Await.until(
-                "brief is gone", SOON, () -> !admin.listTopics().names().get().contains("brief"));
-        refused(
+                "brief is gone", TIMEOUT, () -> !admin.listTopics().names().get().contains("brief"));
+        assertRejected(
                 UnknownTopicOrPartitionException.class,
                 () -> admin.deleteTopics(List.of("brief")).all().get());
         cluster.createTopic("brief", 1, 3, Map.of());
@@ -169,7 +169,7 @@ final class AdminIT {
         var id = Objects.requireNonNull(described).topicId();
         admin.deleteTopics(TopicCollection.ofTopicIds(List.of(id))).all().get();
         Await.until(
-                "by-id is gone", SOON, () -> !admin.listTopics().names().get().contains("by-id"));
+                "by-id is gone", TIMEOUT, () -> !admin.listTopics().names().get().contains("by-id"));
     }
 
     @Test
@@ -180,9 +180,9 @@ final class AdminIT {
                 .get();
         Await.until(
                 "grows has 5 led partitions",
-                SOON,
+                TIMEOUT,
                 () -> cluster.leaders("grows").size() == 5);
-        refused(
+        assertRejected(
                 InvalidPartitionsException.class,
                 () -> admin.createPartitions(Map.of("grows", NewPartitions.increaseTo(4)))
                         .all()
@@ -207,24 +207,24 @@ final class AdminIT {
     }
 
     @Test
-    void topicConfigsKnowTheirSource() throws Exception {
+    void topicConfigsReportTheirSource() throws Exception {
         cluster.createTopic("set", 1, 3, Map.of("retention.ms", "1234567"));
         Config config = topicConfig("set");
         assertEntry(config, "retention.ms", "1234567", ConfigSource.DYNAMIC_TOPIC_CONFIG);
         assertEntry(config, "cleanup.policy", "delete", ConfigSource.DEFAULT_CONFIG);
         assertEntry(config, "segment.bytes", "1073741824", ConfigSource.DEFAULT_CONFIG);
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, "set");
-        var told = Objects.requireNonNull(
+        var described = Objects.requireNonNull(
                 admin.describeConfigs(List.of(topic), new DescribeConfigsOptions().includeSynonyms(true))
                         .all()
                         .get()
                         .get(topic));
         assertEquals(
                 List.of("log.segment.bytes"),
-                told.get("segment.bytes").synonyms().stream().map(s -> s.name()).toList());
+                described.get("segment.bytes").synonyms().stream().map(s -> s.name()).toList());
         assertEquals(
                 List.of("retention.ms"),
-                told.get("retention.ms").synonyms().stream().map(s -> s.name()).toList(),
+                described.get("retention.ms").synonyms().stream().map(s -> s.name()).toList(),
                 "log.retention.ms is not set");
     }
 
@@ -239,8 +239,8 @@ final class AdminIT {
         awaitConfig("altered", "cleanup.policy", "compact");
         alter("altered", "retention.ms", "", OpType.DELETE);
         awaitConfig("altered", "retention.ms", "604800000");
-        refused(InvalidConfigurationException.class, () -> alter("altered", "retention.ms", "a while", OpType.SET));
-        refused(InvalidConfigurationException.class, () -> alter("altered", "no.such.key", "1", OpType.SET));
+        assertRejected(InvalidConfigurationException.class, () -> alter("altered", "retention.ms", "a while", OpType.SET));
+        assertRejected(InvalidConfigurationException.class, () -> alter("altered", "no.such.key", "1", OpType.SET));
     }
 
     @Test
@@ -258,7 +258,7 @@ final class AdminIT {
         cluster.createTopic("sized", 3, 3, Map.of());
         for (int broker = 1; broker <= 3; broker++) {
             int id = broker;
-            Await.until("the log directory of broker " + id + " shows three replicas and the room left", SOON, () -> {
+            Await.until("the log directory of broker " + id + " shows three replicas and the room left", TIMEOUT, () -> {
                 var dirs = Objects.requireNonNull(admin.describeLogDirs(List.of(id))
                                 .descriptions()
                                 .get(id))
@@ -287,7 +287,7 @@ final class AdminIT {
     private void awaitConfig(String topic, String key, String value) {
         Await.until(
                 key + " of " + topic + " is " + value,
-                SOON,
+                TIMEOUT,
                 () -> topicConfig(topic).get(key).value().equals(value));
     }
 
@@ -304,7 +304,7 @@ final class AdminIT {
         assertEquals(source, entry.source(), key);
     }
 
-    private static void refused(Class<? extends Throwable> expected, Executable request) {
+    private static void assertRejected(Class<? extends Throwable> expected, Executable request) {
         var failure = assertThrows(ExecutionException.class, request);
         assertInstanceOf(expected, failure.getCause());
         assertTrue(!String.valueOf(failure.getCause().getMessage()).isBlank());

@@ -22,7 +22,7 @@ final class AotCacheIT {
     private static final String OPTIONS = "find_aot server; echo \"${aot_options[@]}\"";
 
     /** As odradek-train-aot.sh does at its end. */
-    private static final String NOTE = "(jar_sums) > libs/aot.sums; (jar_marks) > libs/aot.jars";
+    private static final String RECORD_CHECKSUMS = "(jar_sums) > libs/aot.sums; (jar_marks) > libs/aot.jars";
 
     @TempDir
     private Path home;
@@ -42,7 +42,7 @@ final class AotCacheIT {
     void aCacheOfAnEarlierBuildIsNotUsed() throws Exception {
         assertEquals("", bash(OPTIONS), "nobody noted what it was made from");
 
-        bash(NOTE);
+        bash(RECORD_CHECKSUMS);
         assertTrue(bash(OPTIONS).startsWith("-XX:AOTCache="));
 
         Files.writeString(jar, "the second build");
@@ -53,16 +53,16 @@ final class AotCacheIT {
     @Test
     void aCopyKeepsItsCache() throws Exception {
         Path other = Files.writeString(home.resolve("libs/netty-4.jar"), "a library");
-        FileTime then = FileTime.fromMillis(1_000_000_000_000L);
-        Files.setLastModifiedTime(jar, then);
-        Files.setLastModifiedTime(other, then);
-        bash(NOTE);
+        FileTime originalTime = FileTime.fromMillis(1_000_000_000_000L);
+        Files.setLastModifiedTime(jar, originalTime);
+        Files.setLastModifiedTime(other, originalTime);
+        bash(RECORD_CHECKSUMS);
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
         Files.setLastModifiedTime(other, FileTime.from(Instant.now()));
         assertTrue(bash(OPTIONS).startsWith("-XX:AOTCache="));
         // The JVM asks for them, too.
-        assertEquals(then, Files.getLastModifiedTime(jar));
-        assertEquals(then, Files.getLastModifiedTime(other));
+        assertEquals(originalTime, Files.getLastModifiedTime(jar));
+        assertEquals(originalTime, Files.getLastModifiedTime(other));
 
         Files.writeString(jar, "the other build", StandardCharsets.UTF_8);
         assertEquals("", bash(OPTIONS), "as long, but another");
@@ -73,8 +73,8 @@ final class AotCacheIT {
                 .directory(home.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, shell.waitFor(), said);
-        return said.strip();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, shell.waitFor(), output);
+        return output.strip();
     }
 }

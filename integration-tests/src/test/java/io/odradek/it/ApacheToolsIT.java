@@ -69,7 +69,7 @@ final class ApacheToolsIT {
     }
 
     @Test
-    void whatProducerPerformanceWritesIsCountedAndRead() throws Exception {
+    void recordsFromProducerPerformanceAreCountedAndRead() throws Exception {
         cluster.createTopic("perf", 6, 3, Map.of("min.insync.replicas", "2"));
         String written = tool(
                         "ProducerPerformance",
@@ -108,8 +108,8 @@ final class ApacheToolsIT {
     void quorumCommandPrintsWhatOurScriptPrints() {
         String[] status = {"describe", "--status"};
         assertEquals(
-                steadyLines(tool("MetadataQuorumCommand", status).run().ok()),
-                steadyLines(ours.quorum(status).ok()));
+                stableLines(tool("MetadataQuorumCommand", status).run().ok()),
+                stableLines(ours.quorum(status).ok()));
         String replication =
                 tool("MetadataQuorumCommand", "describe", "--replication").run().ok();
         assertEquals(
@@ -133,7 +133,7 @@ final class ApacheToolsIT {
     }
 
     /** Lines that do not count moving things. */
-    private static List<String> steadyLines(String status) {
+    private static List<String> stableLines(String status) {
         return status.lines()
                 .filter(l -> !l.matches("(HighWatermark|MaxFollowerLag|MaxFollowerLagTimeMs):.*"))
                 .toList();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @SideBySide
 final class BadReplicaIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int RECORDS = 30;
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("bad-replica", 3));
@@ -46,7 +46,7 @@ final class BadReplicaIT {
         }
         create("single", 1, List.of(1));
         cluster.nodes().forEach(NodeProcess::terminate);
-        cluster.nodes().forEach(node -> node.waitForExit(SOON));
+        cluster.nodes().forEach(node -> node.waitForExit(TIMEOUT));
         Command.of("rm", "-r", data.resolve("directory-0").toString()).run().ok();
         Files.delete(data.resolve("oldest-0/00000000000000000000.log"));
         Files.delete(data.resolve("middle-0/00000000000000000010.log"));
@@ -55,9 +55,9 @@ final class BadReplicaIT {
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
         for (String topic : replicated) {
-            cluster.awaitInSync(topic, 3, SOON);
+            cluster.awaitInSync(topic, 3, TIMEOUT);
             Await.until(
-                    "node 1 leads " + topic, SOON, () -> cluster.leaders(topic).equals(Map.of(0, 1)));
+                    "node 1 leads " + topic, TIMEOUT, () -> cluster.leaders(topic).equals(Map.of(0, 1)));
             assertEquals(RECORDS, count(topic), topic);
         }
         leader.awaitLog(
@@ -68,12 +68,12 @@ final class BadReplicaIT {
     @Test
     void theIntactFollowerLeadsAfterTheLeaderReturnedWithAnOlderDisk() throws Exception {
         create("pair", 1, List.of(1, 2));
-        leader.stop(SOON);
+        leader.stop(TIMEOUT);
         String backup = data + ".backup";
         Command.of("cp", "-a", data.toString(), backup).run().ok();
         leader.start();
         cluster.awaitWhole();
-        Await.until("node 1 leads again", SOON, () -> cluster.leaders("pair").equals(Map.of(0, 1)));
+        Await.until("node 1 leads again", TIMEOUT, () -> cluster.leaders("pair").equals(Map.of(0, 1)));
         write("pair");
 
         // Frozen first, so that no controller sees one die before the other.
@@ -85,11 +85,11 @@ final class BadReplicaIT {
         cluster.node(3).start();
         Await.until(
                 "two brokers serve",
-                SOON,
+                TIMEOUT,
                 () -> cluster.admin().describeCluster().nodes().get().size() == 2
                         && cluster.leaders("pair").isEmpty());
         cluster.node(2).start();
-        cluster.awaitInSync("pair", 2, SOON);
+        cluster.awaitInSync("pair", 2, TIMEOUT);
         assertEquals(2 * RECORDS, count("pair"));
     }
 
@@ -101,13 +101,13 @@ final class BadReplicaIT {
         Files.delete(data.resolve("meta.properties"));
         Files.delete(data.resolve("__cluster_metadata-0/00000000000000000001.raftlog"));
         leader.start();
-        assertNotEquals(0, leader.waitForExit(SOON));
+        assertNotEquals(0, leader.waitForExit(TIMEOUT));
         write("t");
         leader.format(cluster.clusterId());
         leader.start();
         leader.awaitLog("has lost entries: it ends at entry 0");
-        cluster.awaitInSync("t", 3, SOON);
-        Await.until("node 1 leads again", SOON, () -> cluster.leaders("t").equals(Map.of(0, 1)));
+        cluster.awaitInSync("t", 3, TIMEOUT);
+        Await.until("node 1 leads again", TIMEOUT, () -> cluster.leaders("t").equals(Map.of(0, 1)));
         assertEquals(2 * RECORDS, count("t"));
     }
 
@@ -121,7 +121,7 @@ final class BadReplicaIT {
         // The first to exit takes the quorum away from the other.
         Await.until(
                 "a broker refuses the new quorum",
-                SOON,
+                TIMEOUT,
                 () -> blank.stream()
                         .anyMatch(node -> !node.alive() && node.logTail().contains("See 'Blank controllers'")));
 
@@ -132,7 +132,7 @@ final class BadReplicaIT {
         cluster.node(2).awaitLog("It has no vote until a leader has brought it up to date");
         leader.start();
         cluster.awaitWhole();
-        cluster.awaitInSync("t", 3, SOON);
+        cluster.awaitInSync("t", 3, TIMEOUT);
         assertEquals(RECORDS, count("t"));
     }
 

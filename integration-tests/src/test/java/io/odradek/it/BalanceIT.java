@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.SteadyProducer;
@@ -13,8 +13,8 @@ import io.odradek.it.oracle.Verdict;
 import io.odradek.tools.balance.BalanceCommand;
 import io.odradek.tools.balance.ContinuousBalance;
 import io.odradek.tools.cli.Json;
-import io.odradek.tools.partitions.Replies;
-import io.odradek.tools.partitions.Throttles;
+import io.odradek.tools.partitions.AdminResults;
+import io.odradek.tools.partitions.ReplicationThrottles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -34,9 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 @SideBySide
 final class BalanceIT {
     private static final int PARTITIONS = 30;
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final ConfigResource TOPIC = new ConfigResource(ConfigResource.Type.TOPIC, SkewedTopic.NAME);
-    private static final Set<String> OPERATORS = Set.of(
+    private static final Set<String> OPERATOR_THROTTLES = Set.of(
             "2 follower.replication.throttled.rate=900000000", "skewed leader.replication.throttled.replicas=0:1");
 
     @TempDir
@@ -48,8 +48,8 @@ final class BalanceIT {
                 ProcessCluster.start(ClusterSpec.combined("balance", 3).with("log.dirs", "{dir}/data,{dir}/more"))) {
             var topic = new SkewedTopic(cluster, PARTITIONS);
             topic.create();
-            set(cluster, Throttles.broker(2), "follower.replication.throttled.rate", "900000000");
-            set(cluster, TOPIC, Throttles.LEADERS, "0:1");
+            set(cluster, ReplicationThrottles.broker(2), "follower.replication.throttled.rate", "900000000");
+            set(cluster, TOPIC, ReplicationThrottles.LEADERS, "0:1");
             var client = cluster.client(Map.of());
             try (var producer = new SteadyProducer(client, SkewedTopic.NAME, PARTITIONS, 2, 50)) {
                 aProposalChangesNothing(cluster, topic);
@@ -57,13 +57,13 @@ final class BalanceIT {
                 aRollbackPausesContinuousBalancing(cluster, topic);
                 aSuccessorCleansUpAndFinishes(cluster, topic);
                 cordonsAreDrained(cluster, topic);
-                var answers = producer.finish();
+                var results = producer.finish();
                 var numbered = TopicReader.readAll(client, SkewedTopic.NAME, PARTITIONS).stream()
                         .map(records -> records.stream()
                                 .filter(r -> r.value().length < 1000)
                                 .toList())
                         .toList();
-                Verdict verdict = Verdict.of(answers, numbered);
+                Verdict verdict = Verdict.of(results, numbered);
                 assertTrue(verdict.clean() && verdict.refused() + verdict.unknown() == 0, verdict::toString);
             }
         }
@@ -79,13 +79,13 @@ final class BalanceIT {
                 json);
         balance(cluster, "--rollback").fails("has not been balanced yet");
         assertEquals(topic.original(), topic.replicas());
-        assertEquals(Set.of(SkewedTopic.NAME), Replies.topics(cluster.admin()));
+        assertEquals(Set.of(SkewedTopic.NAME), AdminResults.topics(cluster.admin()));
     }
 
     private static void aRunIsStoppedFromElsewhereAndResumed(ProcessCluster cluster, SkewedTopic topic)
             throws Exception {
         ToolCall slow = balance(cluster, "--execute", "--sample-seconds", "0", "--throttle", "1kB");
-        Await.until("moves", SOON, () -> isMoving(cluster) || slow.isDone());
+        Await.until("moves", TIMEOUT, () -> isMoving(cluster) || slow.isDone());
         ToolCall status = balance(cluster, "--status");
         balance(cluster, "--execute").fails("Another balancer is at work");
         assertTrue(status.result().ok().contains("is running"));
@@ -101,7 +101,7 @@ final class BalanceIT {
     private static void aRollbackPausesContinuousBalancing(ProcessCluster cluster, SkewedTopic topic) throws Exception {
         balance(cluster, "--rollback").result().ok();
         rounds(cluster, 2);
-        Await.until("the original assignment", SOON, () -> topic.original().equals(topic.replicas()));
+        Await.until("the original assignment", TIMEOUT, () -> topic.original().equals(topic.replicas()));
         awaitClean(cluster);
         balance(cluster, "--resume").result().ok();
     }
@@ -119,15 +119,15 @@ final class BalanceIT {
                 "1",
                 "--throttle",
                 "1kB");
-        try (var first = Background.start(line, files, Map.of(), files.resolve("output"))) {
+        try (var first = BackgroundProcess.start(line, files, Map.of(), files.resolve("output"))) {
             Await.until(
                     "throttled moves",
-                    SOON,
-                    () -> isMoving(cluster) && !throttles(cluster).equals(OPERATORS));
+                    TIMEOUT,
+                    () -> isMoving(cluster) && !throttles(cluster).equals(OPERATOR_THROTTLES));
             first.kill();
         }
         try (var successor = continuous(cluster)) {
-            Await.until("an even cluster", SOON, () -> {
+            Await.until("an even cluster", TIMEOUT, () -> {
                 successor.run();
                 return topic.sizeSkew() <= 10 && topic.leaderSkew() <= 10;
             });
@@ -141,14 +141,14 @@ final class BalanceIT {
     private static void cordonsAreDrained(ProcessCluster cluster, SkewedTopic topic) throws Exception {
         String old = cluster.node(1).config().dir().resolve("more").toString();
         assertTrue(topic.bytes(1).containsKey(old));
-        set(cluster, Throttles.broker(1), "cordoned.log.dirs", old);
-        set(cluster, Throttles.broker(3), "cordoned.log.dirs", "*");
+        set(cluster, ReplicationThrottles.broker(1), "cordoned.log.dirs", old);
+        set(cluster, ReplicationThrottles.broker(3), "cordoned.log.dirs", "*");
         System.out.print(balance(cluster, "--execute", "--sample-seconds", "1", "--throttle", "100MB")
                 .result()
                 .ok());
         Await.until(
                 "empty directories",
-                SOON,
+                TIMEOUT,
                 () -> topic.bytes(3).isEmpty() && !topic.bytes(1).containsKey(old));
         awaitClean(cluster);
     }
@@ -171,13 +171,13 @@ final class BalanceIT {
 
     private static void set(ProcessCluster cluster, ConfigResource resource, String key, String value) {
         var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-        Replies.of(cluster.admin()
+        AdminResults.of(cluster.admin()
                 .incrementalAlterConfigs(Map.of(resource, List.of(change)))
                 .all());
         Await.until(
                 key,
-                SOON,
-                () -> Replies.of(cluster.admin()
+                TIMEOUT,
+                () -> AdminResults.of(cluster.admin()
                                 .describeConfigs(List.of(resource))
                                 .all())
                         .values()
@@ -186,21 +186,21 @@ final class BalanceIT {
     }
 
     private static boolean isMoving(ProcessCluster cluster) {
-        return !Replies.of(cluster.admin().listPartitionReassignments().reassignments())
+        return !AdminResults.of(cluster.admin().listPartitionReassignments().reassignments())
                 .isEmpty();
     }
 
     private static void awaitClean(ProcessCluster cluster) {
         Await.until(
                 "no move, and only the operator's throttles",
-                SOON,
-                () -> !isMoving(cluster) && throttles(cluster).equals(OPERATORS));
+                TIMEOUT,
+                () -> !isMoving(cluster) && throttles(cluster).equals(OPERATOR_THROTTLES));
     }
 
     private static Set<String> throttles(ProcessCluster cluster) {
-        var resources = List.of(TOPIC, Throttles.broker(1), Throttles.broker(2), Throttles.broker(3));
+        var resources = List.of(TOPIC, ReplicationThrottles.broker(1), ReplicationThrottles.broker(2), ReplicationThrottles.broker(3));
         Set<String> set = new HashSet<>();
-        Replies.of(cluster.admin().describeConfigs(resources).all())
+        AdminResults.of(cluster.admin().describeConfigs(resources).all())
                 .forEach((resource, config) -> config.entries().stream()
                         .filter(e ->
                                 e.name().contains("throttled") && e.source() != ConfigEntry.ConfigSource.DEFAULT_CONFIG)

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @EnabledIfSystemProperty(named = "balance.partitions", matches = "\\d+")
 @ExtendWith(LogTails.class)
 final class BalanceUnderLoadIT {
-    private static final long PAUSE_NANOS = 1_000_000;
-    private static final int WARMING_SECONDS = 25;
+    private static final long SEND_INTERVAL_NANOS = 1_000_000;
+    private static final int WARMUP_SECONDS = 25;
 
     /** Logs are checkpointed once a minute: a shorter time might go without. */
-    private static final int CALM_SECONDS = 60;
+    private static final int BASELINE_SECONDS = 60;
 
     @Test
     void aSkewedClusterBecomesEven() throws Exception {
@@ -40,8 +40,8 @@ final class BalanceUnderLoadIT {
                         cluster.client(Map.of()), new ByteArraySerializer(), new ByteArraySerializer())) {
             var topic = new SkewedTopic(cluster, Integer.getInteger("balance.partitions"));
             topic.create();
-            write("warming up", producer, topic, after(WARMING_SECONDS));
-            write("calm before", producer, topic, after(CALM_SECONDS));
+            write("warming up", producer, topic, after(WARMUP_SECONDS));
+            write("calm before", producer, topic, after(BASELINE_SECONDS));
             var balance = CompletableFuture.supplyAsync(balancer(cluster)::run);
             write("balancing", producer, topic, balance::isDone);
 
@@ -52,12 +52,12 @@ final class BalanceUnderLoadIT {
 
     /** A process of its own, whose collections do not stop the producer, and which yields the cores as if it ran elsewhere. */
     private static Command balancer(ProcessCluster cluster) {
-        var words = new ArrayList<>(List.of(
+        var args = new ArrayList<>(List.of(
                 "-n", "19", cluster.distribution().script("kafka-balance.sh").toString()));
-        words.addAll(List.of("--bootstrap-server", cluster.bootstrap(), "--execute", "--sample-seconds", "2"));
-        words.addAll(List.of(
+        args.addAll(List.of("--bootstrap-server", cluster.bootstrap(), "--execute", "--sample-seconds", "2"));
+        args.addAll(List.of(
                 System.getProperty("balance.options", "--throttle 10MiB").split(" ")));
-        return Command.of("nice", words.toArray(String[]::new)).within(Duration.ofHours(1));
+        return Command.of("nice", args.toArray(String[]::new)).within(Duration.ofHours(1));
     }
 
     private static Supplier<Boolean> after(int seconds) {
@@ -67,14 +67,14 @@ final class BalanceUnderLoadIT {
 
     /** Latency counts from when a record was due, so that a stall also costs those that it kept from being sent. */
     private static void write(
-            String phase, KafkaProducer<byte[], byte[]> producer, SkewedTopic topic, Supplier<Boolean> over) {
+            String phase, KafkaProducer<byte[], byte[]> producer, SkewedTopic topic, Supplier<Boolean> finished) {
         // Told by the producer's one thread, and read after its flush.
         LongStream.Builder latencies = LongStream.builder();
         var random = new Random(1);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         int sent = 0;
-        while (!over.get()) {
-            long due = begun + sent++ * PAUSE_NANOS;
+        while (!finished.get()) {
+            long due = startNanos + sent++ * SEND_INTERVAL_NANOS;
             LockSupport.parkNanos(due - System.nanoTime());
             var _ = producer.send(
                     new ProducerRecord<>(SkewedTopic.NAME, random.nextInt(topic.partitions()), null, new byte[500]),
@@ -91,7 +91,7 @@ final class BalanceUnderLoadIT {
         System.out.printf(
                 "BalanceUnderLoadIT: %s, %.0f s: p50 %.1f ms, p99 %.1f ms, longest %.0f ms; then sizes %.1f %%, leaders %.1f %% from even%n",
                 phase,
-                sent * PAUSE_NANOS / 1e9,
+                sent * SEND_INTERVAL_NANOS / 1e9,
                 ms[sent / 2],
                 ms[(int) (sent * 0.99)],
                 ms[sent - 1],

@@ -12,22 +12,22 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** A signer and what it signed, by the JDK's keytool, in {@code folder}. */
-record Certificates(Path folder) {
+/** A signer and what it signed, by the JDK's keytool, in {@code directory}. */
+record Certificates(Path directory) {
     static final String PASSWORD = "secret1";
-    private static final String SIGNER = "signer";
+    private static final String CA_ALIAS = "signer";
 
-    static Certificates in(Path folder) {
-        var made = new Certificates(folder);
-        made.keytool("-genkeypair", "-alias", SIGNER, "-dname", "CN=Signer", "-ext", "bc:c", "-keyalg", "EC");
-        made.keytool(
-                "-exportcert", "-rfc", "-alias", SIGNER, "-file", made.signer().toString());
-        return made;
+    static Certificates in(Path directory) {
+        var certificates = new Certificates(directory);
+        certificates.keytool("-genkeypair", "-alias", CA_ALIAS, "-dname", "CN=Signer", "-ext", "bc:c", "-keyalg", "EC");
+        certificates.keytool(
+                "-exportcert", "-rfc", "-alias", CA_ALIAS, "-file", certificates.caCertificate().toString());
+        return certificates;
     }
 
     /** Whom everybody trusts, in PEM. */
-    Path signer() {
-        return folder.resolve(SIGNER + ".pem");
+    Path caCertificate() {
+        return directory.resolve(CA_ALIAS + ".pem");
     }
 
     /** A key and its certificate for this computer, in PKCS12; valid for {@code days} from {@code start} on. */
@@ -39,7 +39,7 @@ record Certificates(Path folder) {
                 "-keyalg",
                 "EC",
                 "-signer",
-                SIGNER,
+                CA_ALIAS,
                 "-dname",
                 subject,
                 "-ext",
@@ -48,12 +48,12 @@ record Certificates(Path folder) {
                 start,
                 "-validity",
                 Integer.toString(days));
-        Path store = folder.resolve(name + ".p12");
+        Path store = directory.resolve(name + ".p12");
         Command.of(
                         keytool(),
                         "-importkeystore",
                         "-srckeystore",
-                        all(),
+                        sharedKeystore(),
                         "-srcstorepass",
                         PASSWORD,
                         "-srcalias",
@@ -71,18 +71,18 @@ record Certificates(Path folder) {
 
     /** What is in a PKCS12 file, in PEM, as other programs want it. */
     Path pem(Path store) throws IOException, GeneralSecurityException {
-        KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-        String name = keys.aliases().nextElement();
+        KeyStore keyStore = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
+        String name = keyStore.aliases().nextElement();
         var text = new StringBuilder("Kept by the people of the house.\r\n");
         block(
                 text,
                 "PRIVATE KEY",
-                Objects.requireNonNull(keys.getKey(name, PASSWORD.toCharArray()))
+                Objects.requireNonNull(keyStore.getKey(name, PASSWORD.toCharArray()))
                         .getEncoded());
-        for (var certificate : keys.getCertificateChain(name)) {
+        for (var certificate : keyStore.getCertificateChain(name)) {
             block(text, "CERTIFICATE", certificate.getEncoded());
         }
-        return Files.writeString(folder.resolve(name + ".pem"), text);
+        return Files.writeString(directory.resolve(name + ".pem"), text);
     }
 
     private static void block(StringBuilder text, String kind, byte[] bytes) {
@@ -91,13 +91,13 @@ record Certificates(Path folder) {
                 "-----BEGIN %s-----\r\n%s\r\n-----END %s-----\r\n".formatted(kind, lines.encodeToString(bytes), kind));
     }
 
-    private String all() {
-        return folder.resolve("all.p12").toString();
+    private String sharedKeystore() {
+        return directory.resolve("all.p12").toString();
     }
 
     private void keytool(String... args) {
         var line = new ArrayList<>(List.of(args));
-        line.addAll(List.of("-keystore", all(), "-storepass", PASSWORD, "-storetype", "PKCS12"));
+        line.addAll(List.of("-keystore", sharedKeystore(), "-storepass", PASSWORD, "-storetype", "PKCS12"));
         Command.of(keytool(), line.toArray(String[]::new)).run().ok();
     }
 

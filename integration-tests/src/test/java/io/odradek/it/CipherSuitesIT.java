@@ -41,11 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 @SideBySide
 final class CipherSuitesIT {
     private static final String TOPIC = "chosen";
-    private static final String OF_1_3 = "TLS_AES_256_GCM_SHA384";
-    private static final String OF_1_2 = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
+    private static final String TLS13_SUITE = "TLS_AES_256_GCM_SHA384";
+    private static final String TLS12_SUITE = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
 
     /** It is none of Netty's defaults. */
-    private static final String RARE = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
+    private static final String NON_DEFAULT_SUITE = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
 
     private final int strict = Ports.freeTen();
     private final int older = Ports.freeTen();
@@ -54,8 +54,8 @@ final class CipherSuitesIT {
     private final SSLContext client;
     private final ProcessCluster cluster;
 
-    CipherSuitesIT(@TempDir Path folder) throws Exception {
-        certificates = Certificates.in(folder);
+    CipherSuitesIT(@TempDir Path directory) throws Exception {
+        certificates = Certificates.in(directory);
         Path store = certificates.sign("node", "CN=node", "-1d", 30);
         client = context(store);
         String addresses = "PLAINTEXT://127.0.0.1:{port},STRICT://127.0.0.1:%d{node},OLDER://127.0.0.1:%d{node}"
@@ -69,23 +69,23 @@ final class CipherSuitesIT {
                 .with("ssl.keystore.type", "PEM")
                 .with("ssl.keystore.location", certificates.pem(store).toString())
                 .with("ssl.truststore.type", "PEM")
-                .with("ssl.truststore.location", certificates.signer().toString())
-                .with("ssl.cipher.suites", OF_1_3 + ", " + OF_1_2 + ", TLS_RSA_WITH_RC4_128_SHA")
+                .with("ssl.truststore.location", certificates.caCertificate().toString())
+                .with("ssl.cipher.suites", TLS13_SUITE + ", " + TLS12_SUITE + ", TLS_RSA_WITH_RC4_128_SHA")
                 .with("listener.name.strict.ssl.client.auth", "required")
-                .with("listener.name.older.ssl.cipher.suites", RARE)
+                .with("listener.name.older.ssl.cipher.suites", NON_DEFAULT_SUITE)
                 .with("listener.name.console.ssl.enabled.protocols", "TLSv1.3"));
     }
 
     /** Shows the nodes' certificate, and trusts it. */
     private static SSLContext context(Path store) throws Exception {
         char[] password = Certificates.PASSWORD.toCharArray();
-        KeyStore keys = KeyStore.getInstance(store.toFile(), password);
-        var shown = KeyManagerFactory.getInstance("PKIX");
-        shown.init(keys, password);
-        var trusted = TrustManagerFactory.getInstance("PKIX");
-        trusted.init(keys);
+        KeyStore keyStore = KeyStore.getInstance(store.toFile(), password);
+        var keyManagers = KeyManagerFactory.getInstance("PKIX");
+        keyManagers.init(keyStore, password);
+        var trustManagers = TrustManagerFactory.getInstance("PKIX");
+        trustManagers.init(keyStore);
         var context = SSLContext.getInstance("TLS");
-        context.init(shown.getKeyManagers(), trusted.getTrustManagers(), null);
+        context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
         return context;
     }
 
@@ -102,7 +102,7 @@ final class CipherSuitesIT {
                     (SSLSocket) client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
                 socket.setSoTimeout(30_000);
                 socket.setEnabledCipherSuites(new String[] {suite});
-                if (agrees(socket)) {
+                if (handshakeSucceeds(socket)) {
                     accepted.add(suite);
                 }
             }
@@ -110,7 +110,7 @@ final class CipherSuitesIT {
         return accepted;
     }
 
-    private static boolean agrees(SSLSocket socket) {
+    private static boolean handshakeSucceeds(SSLSocket socket) {
         try {
             socket.startHandshake();
             return true;
@@ -124,32 +124,32 @@ final class CipherSuitesIT {
     }
 
     @Test
-    void aListenerAcceptsOneOfTheThreeOfTls13() throws IOException {
-        assertEquals(Set.of(OF_1_3, OF_1_2), acceptedAt(strict * 10 + 1));
+    void listenerCanBeRestrictedToOneTls13Suite() throws IOException {
+        assertEquals(Set.of(TLS13_SUITE, TLS12_SUITE), acceptedAt(strict * 10 + 1));
         assertTrue(log().contains("The listener STRICT encrypts with the JDK's TLS"));
         assertTrue(log().contains("'TLS_RSA_WITH_RC4_128_SHA' of ssl.cipher.suites is passed over"));
     }
 
     @Test
-    void aListenerHasItsOwnAndSpeaksNoVersionWithoutOne() throws IOException {
-        assertEquals(Set.of(RARE), acceptedAt(older * 10 + 1));
+    void listenerOverridesTheSuitesAndDisablesVersionsWithoutASuite() throws IOException {
+        assertEquals(Set.of(NON_DEFAULT_SUITE), acceptedAt(older * 10 + 1));
         assertFalse(log().contains("The listener OLDER encrypts with the JDK's TLS"));
     }
 
     @Test
-    void controllersKeepToThem() throws IOException {
-        assertEquals(Set.of(OF_1_3, OF_1_2), acceptedAt(cluster.node(1).config().controllerPort()));
+    void controllersHonourTheCipherSuites() throws IOException {
+        assertEquals(Set.of(TLS13_SUITE, TLS12_SUITE), acceptedAt(cluster.node(1).config().controllerPort()));
     }
 
     @Test
-    void theConsoleKeepsToThemAndToItsOwnVersions() throws IOException {
+    void consoleHonoursTheCipherSuitesAndItsOwnProtocols() throws IOException {
         Await.until("the console", Duration.ofSeconds(30), () -> log().contains("The console is at https://"));
-        assertEquals(Set.of(OF_1_3), acceptedAt(console * 10 + 1));
+        assertEquals(Set.of(TLS13_SUITE), acceptedAt(console * 10 + 1));
     }
 
     /** Records of several portions each, to a follower and to a consumer. */
     @Test
-    void whatTheJdkEncryptsIsReplicatedAndRead() throws Exception {
+    void recordsEncryptedByTheJdkAreReplicatedAndRead() throws Exception {
         cluster.createTopic(TOPIC, 1, 2, Map.of("min.insync.replicas", "2"));
         var settings = new HashMap<String, Object>(Map.of(
                 "bootstrap.servers",
@@ -157,13 +157,13 @@ final class CipherSuitesIT {
                 "security.protocol",
                 "SSL",
                 "ssl.keystore.location",
-                certificates.folder().resolve("node.p12").toString(),
+                certificates.directory().resolve("node.p12").toString(),
                 "ssl.keystore.password",
                 Certificates.PASSWORD,
                 "ssl.truststore.type",
                 "PEM",
                 "ssl.truststore.location",
-                certificates.signer().toString()));
+                certificates.caCertificate().toString()));
         var bytes = new ByteArraySerializer();
         List<Integer> sizes = new ArrayList<>();
         try (var producer = new KafkaProducer<>(settings, bytes, bytes)) {

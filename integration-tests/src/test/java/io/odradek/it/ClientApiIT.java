@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Smoke
 @SideBySide
 final class ClientApiIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("clients", 3));
 
@@ -68,7 +68,7 @@ final class ClientApiIT {
     void recordsComeBackAsTheyWereWritten(String codec) throws Exception {
         String topic = "codec-" + codec;
         cluster.createTopic(topic, 2, 3, Map.of());
-        recordsComeBack(topic, codec);
+        assertRoundTrip(topic, codec);
     }
 
     @ParameterizedTest
@@ -76,17 +76,17 @@ final class ClientApiIT {
     void aTopicsCodecReplacesTheProducers(String sent, String stored, int id) throws Exception {
         String topic = sent + "-to-" + stored;
         cluster.createTopic(topic, 2, 3, Map.of("compression.type", stored));
-        recordsComeBack(topic, sent);
+        assertRoundTrip(topic, sent);
         for (int p = 0; p < 2; p++) {
             Path segment =
                     cluster.node(1).config().dataDir().resolve(topic + "-" + p).resolve("00000000000000000000.log");
-            Await.until("a follower has it", PATIENCE, () -> Files.size(segment) > 61);
+            Await.until("a follower has it", TIMEOUT, () -> Files.size(segment) > 61);
             ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));
             assertEquals(id, new RecordBatchView().wrap(log, 0).compressionId());
         }
     }
 
-    private void recordsComeBack(String topic, String codec) throws Exception {
+    private void assertRoundTrip(String topic, String codec) throws Exception {
         var written = new ArrayList<ProducerRecord<byte[], byte[]>>();
         var random = new Random(7);
         for (int i = 0; i < 2_000; i++) {
@@ -96,13 +96,13 @@ final class ClientApiIT {
             var header = new RecordHeader("n", bytes("h" + i));
             written.add(new ProducerRecord<>(topic, i % 2, 1_700_000_000_000L + i, key, value, List.of(header)));
         }
-        var answers = produce(Map.of("compression.type", codec, "linger.ms", "20"), written);
+        var results = produce(Map.of("compression.type", codec, "linger.ms", "20"), written);
 
         var read = TopicReader.readAll(cluster.client(Map.of()), topic, 2);
         for (int i = 0; i < written.size(); i++) {
             var expected = written.get(i);
             ConsumerRecord<byte[], byte[]> found = read.get(i % 2).get(i / 2);
-            assertEquals(answers.get(i).offset(), found.offset());
+            assertEquals(results.get(i).offset(), found.offset());
             assertArrayEquals(expected.key(), found.key());
             assertArrayEquals(expected.value(), found.value());
             assertEquals(expected.timestamp(), found.timestamp());
@@ -116,12 +116,12 @@ final class ClientApiIT {
         String topic = "acks-" + acks;
         cluster.createTopic(topic, 1, 3, Map.of());
         // What acks=0 sends to a leader that has not opened its log yet is lost, as it asks for.
-        Await.until("the leader serves", PATIENCE, () -> offset(topic, OffsetSpec.latest()) == 0);
+        Await.until("the leader serves", TIMEOUT, () -> offset(topic, OffsetSpec.latest()) == 0);
         var records = numbered(topic, 500);
         produce(Map.of("acks", acks, "enable.idempotence", "false"), records);
         Await.until(
                 "followers have what acks=" + acks + " did not wait for",
-                PATIENCE,
+                TIMEOUT,
                 () -> offset(topic, OffsetSpec.latest()) == 500);
         assertEquals(
                 500,
@@ -131,7 +131,7 @@ final class ClientApiIT {
     }
 
     @Test
-    void unknownTopicIsMadeOnFirstUse() throws Exception {
+    void unknownTopicIsCreatedOnFirstUse() throws Exception {
         produce(Map.of(), numbered("made-on-first-use", 10));
         assertEquals(1, cluster.partitions("made-on-first-use").size());
         var read = TopicReader.readAll(cluster.client(Map.of()), "made-on-first-use", 1);
@@ -139,7 +139,7 @@ final class ClientApiIT {
     }
 
     @Test
-    void recordLargerThanTheTopicAllowsIsRefused() throws Exception {
+    void recordLargerThanTheTopicAllowsIsRejected() throws Exception {
         cluster.createTopic("small", 1, 3, Map.of("max.message.bytes", "10000"));
         var failure = assertThrows(
                 ExecutionException.class,
@@ -150,7 +150,7 @@ final class ClientApiIT {
 
     /** KIP-467: the others of its batch may be sent again. */
     @Test
-    void theRecordForWhichABatchIsRefusedIsNamed() throws Exception {
+    void rejectedBatchIdentifiesTheInvalidRecord() throws Exception {
         cluster.createTopic("keyed", 1, 3, Map.of("cleanup.policy", "compact"));
         try (var producer = new KafkaProducer<>(
                 cluster.client(Map.of("linger.ms", "60000")), new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -204,7 +204,7 @@ final class ClientApiIT {
     }
 
     @Test
-    void waitingFetchIsAnsweredByTheNextRecord() throws Exception {
+    void waitingFetchIsCompletedByTheNextRecord() throws Exception {
         cluster.createTopic("tail", 1, 3, Map.of());
         var tp = new TopicPartition("tail", 0);
         try (var consumer = consumer(Map.of("fetch.max.wait.ms", "15000"));
@@ -215,7 +215,7 @@ final class ClientApiIT {
             consumer.poll(Duration.ofMillis(500));
             long written = System.nanoTime();
             producer.send(new ProducerRecord<>("tail", 0, null, bytes("news"))).get();
-            var read = consumer.poll(PATIENCE);
+            var read = consumer.poll(TIMEOUT);
             long waitedMs = (System.nanoTime() - written) / 1_000_000;
             assertEquals(1, read.count());
             assertTrue(waitedMs < 5_000, "the waiting fetch took " + waitedMs + " ms");
@@ -232,7 +232,7 @@ final class ClientApiIT {
         try (var consumer = consumer(Map.of("auto.offset.reset", "none"))) {
             consumer.assign(List.of(tp));
             consumer.seek(tp, 1_000);
-            assertThrows(OffsetOutOfRangeException.class, () -> consumer.poll(PATIENCE));
+            assertThrows(OffsetOutOfRangeException.class, () -> consumer.poll(TIMEOUT));
         }
     }
 
@@ -251,11 +251,11 @@ final class ClientApiIT {
             var sent = new ArrayList<Future<RecordMetadata>>();
             records.forEach(r -> sent.add(producer.send(r)));
             producer.flush();
-            var answers = new ArrayList<RecordMetadata>();
-            for (Future<RecordMetadata> answer : sent) {
-                answers.add(answer.get());
+            var results = new ArrayList<RecordMetadata>();
+            for (Future<RecordMetadata> result : sent) {
+                results.add(result.get());
             }
-            return answers;
+            return results;
         }
     }
 

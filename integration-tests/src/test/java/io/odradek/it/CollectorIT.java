@@ -25,14 +25,14 @@ final class CollectorIT {
         "-Xmx2048M, G1",
         "-Xmx4g -XX:+UseParallelGC, Parallel"
     })
-    void followsTheHeapUnlessOneIsNamed(String heap, String collector, @TempDir Path directory) throws IOException {
+    void collectorDependsOnHeapSizeUnlessSpecified(String heap, String collector, @TempDir Path directory) throws IOException {
         // The JVM says it before the node ends for want of a configuration.
         Path config = Files.createFile(directory.resolve("server.properties"));
-        String said = Command.script(Distribution.underTest(), "kafka-server-start.sh", config.toString())
+        String output = Command.script(Distribution.underTest(), "kafka-server-start.sh", config.toString())
                 .environment(Map.of(
                         "KAFKA_HEAP_OPTS", heap, "KAFKA_GC_LOG_OPTS", "-Xlog:gc", "LOG_DIR", directory.toString()))
                 .run()
                 .all();
-        assertTrue(said.contains("Using " + collector), said);
+        assertTrue(output.contains("Using " + collector), output);
     }
 }

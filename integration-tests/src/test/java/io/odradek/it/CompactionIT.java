@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
 final class CompactionIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int SEGMENT = 1 << 20;
     private static final int KEYS = 40;
 
@@ -88,7 +88,7 @@ final class CompactionIT {
                 new KafkaConsumer<>(cluster.client(Map.of()), new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(at));
             consumer.seekToBeginning(List.of(at));
-            Await.until("everything is read", SOON, () -> {
+            Await.until("everything is read", TIMEOUT, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(all::add);
                 return consumer.position(at) >= end;
             });
@@ -96,7 +96,7 @@ final class CompactionIT {
         return all;
     }
 
-    private static Map<String, String> meant(List<ConsumerRecord<String, @Nullable String>> records) {
+    private static Map<String, String> latestValues(List<ConsumerRecord<String, @Nullable String>> records) {
         Map<String, String> values = new HashMap<>();
         for (var record : records) {
             @Nullable String value = record.value();
@@ -122,7 +122,7 @@ final class CompactionIT {
     private void awaitCompacted() {
         Await.until(
                 "every replica keeps little more than the last values",
-                SOON,
+                TIMEOUT,
                 () -> sizes().size() == 3 && sizes().stream().allMatch(s -> s < 4L * SEGMENT));
     }
 
@@ -141,11 +141,11 @@ final class CompactionIT {
         cluster.killAll();
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
-        cluster.awaitInSync(at.topic(), 3, SOON);
-        assertEquals(last, meant(readAll()));
+        cluster.awaitInSync(at.topic(), 3, TIMEOUT);
+        assertEquals(last, latestValues(readAll()));
         send(40, true);
         awaitCompacted();
-        assertEquals(last, meant(readAll()));
+        assertEquals(last, latestValues(readAll()));
 
         send(30, false);
         send(30, true);
@@ -154,22 +154,22 @@ final class CompactionIT {
         cluster.killAll();
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
-        cluster.awaitInSync(at.topic(), 3, SOON);
-        assertEquals(last, meant(readAll()));
-        Await.until("tombstones go", SOON, () -> {
+        cluster.awaitInSync(at.topic(), 3, TIMEOUT);
+        assertEquals(last, latestValues(readAll()));
+        Await.until("tombstones go", TIMEOUT, () -> {
             send(8, false);
             return readAll().stream().noneMatch(r -> r.value() == null);
         });
-        assertEquals(last, meant(readAll()));
+        assertEquals(last, latestValues(readAll()));
 
         for (int leader = 0; leader < 2; leader++) {
             NodeProcess leading = cluster.leader(at);
             leading.kill();
-            Await.until("another replica leads", SOON, () -> cluster.leader(at).id() != leading.id());
-            assertEquals(last, meant(readAll()), "as the next leader has it");
+            Await.until("another replica leads", TIMEOUT, () -> cluster.leader(at).id() != leading.id());
+            assertEquals(last, latestValues(readAll()), "as the next leader has it");
             leading.start();
             cluster.awaitWhole();
-            cluster.awaitInSync(at.topic(), 3, SOON);
+            cluster.awaitInSync(at.topic(), 3, TIMEOUT);
         }
     }
 }

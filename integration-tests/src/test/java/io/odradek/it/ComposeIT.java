@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SideBySide
 final class ComposeIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final String project = "odradek-compose-" + ProcessHandle.current().pid();
 
@@ -62,7 +62,7 @@ final class ComposeIT {
         var inspect = Command.of("docker", "inspect", "--format", "{{.State.Health.Status}}", id);
         Await.until(
                 service + " is " + status,
-                SOON,
+                TIMEOUT,
                 () -> inspect.run().ok().strip().equals(status));
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SideBySide
 final class ConnectIT {
     private static final List<String> LINKED = List.of("bin", "libs");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int LINES = 200_000;
     private static final Pattern RUNNING_TASK =
             Pattern.compile("\"tasks\":\\[\\{[^}]*\"state\":\"RUNNING\"[^}]*\"worker_id\":\"127.0.0.1:(\\d+)\"");
@@ -56,19 +56,19 @@ final class ConnectIT {
     }
 
     @Test
-    void whatIsWrittenToTheSourceFileArrivesInTheSinkFile(@TempDir Path here) throws Exception {
+    void sourceFileContentArrivesInTheSinkFile(@TempDir Path workDir) throws Exception {
         Assumptions.assumeTrue(cluster.distribution().isOdradek(), "Odradek's own configuration");
-        layOut(here, "connect-standalone.properties");
+        createInstallation(workDir, "connect-standalone.properties");
         // As tutorials have it, and a folder that this machine lacks.
-        configure(here, "connect-standalone.properties", """
+        configure(workDir, "connect-standalone.properties", """
                 plugin.path=libs/connect-file-4.0.0.jar,/no/such/folder
                 offset.storage.file.filename=%s
                 listeners=http://127.0.0.1:0
-                """.formatted(here.resolve("connect.offsets")));
-        Path source = here.resolve("test.txt");
-        Path sink = here.resolve("test.sink.txt");
+                """.formatted(workDir.resolve("connect.offsets")));
+        Path source = workDir.resolve("test.txt");
+        Path sink = workDir.resolve("test.sink.txt");
         Files.writeString(source, "foo\nbar\n");
-        try (Background worker = worker(here)) {
+        try (BackgroundProcess worker = worker(workDir)) {
             awaitEqual(source, sink, worker);
             Files.writeString(source, "Another line\n", StandardOpenOption.APPEND);
             awaitEqual(source, sink, worker);
@@ -81,7 +81,7 @@ final class ConnectIT {
                             .filter(line -> !line.contains("plugin.path = "))
                             .toList());
         }
-        try (Background worker = worker(here)) {
+        try (BackgroundProcess worker = worker(workDir)) {
             Files.writeString(source, "after a restart\n", StandardOpenOption.APPEND);
             awaitEqual(source, sink, worker);
         }
@@ -95,43 +95,43 @@ final class ConnectIT {
                 {"schema":{"type":"string","optional":false},"payload":"Another line"}
                 {"schema":{"type":"string","optional":false},"payload":"after a restart"}
                 """, topic);
-        clear(here);
+        clear(workDir);
     }
 
     /** The connector is configured over HTTP at one of three workers; the one that reads the file is killed. */
     @Test
-    void threeWorkersReadAFileExactlyOnceThoughOneDies(@TempDir Path here) throws Exception {
+    void threeWorkersReadAFileExactlyOnceThoughOneDies(@TempDir Path workDir) throws Exception {
         Assumptions.assumeTrue(cluster.distribution().isOdradek(), "Odradek's own configuration");
         cluster.createTopic("lines", 1, 3, Map.of());
-        Path source = here.resolve("lines.txt");
+        Path source = workDir.resolve("lines.txt");
         Files.write(source, lines(0, LINES / 2));
-        layOut(here, "connect-distributed.properties");
-        Map<Integer, Background> workers = new HashMap<>();
+        createInstallation(workDir, "connect-distributed.properties");
+        Map<Integer, BackgroundProcess> workers = new HashMap<>();
         try (var reader = new LineReader(cluster.client(Map.of("isolation.level", "read_committed")), "lines")) {
             for (int port : List.of(Ports.free(), Ports.free(), Ports.free())) {
-                workers.put(port, distributed(here, port));
+                workers.put(port, distributed(workDir, port));
             }
             int first = workers.keySet().iterator().next();
-            Await.until("the connector is taken", PATIENCE, () -> {
+            Await.until("the connector is taken", TIMEOUT, () -> {
                 workers.values()
                         .forEach(worker -> assertTrue(worker.isAlive(), () -> "a worker ended:\n" + worker.output()));
-                return isTaken(first, source);
+                return tryCreateConnector(first, source);
             });
-            reader.await(LINES / 20, PATIENCE);
-            Objects.requireNonNull(workers.remove(whoReads(first))).kill();
+            reader.await(LINES / 20, TIMEOUT);
+            Objects.requireNonNull(workers.remove(portOfTaskWorker(first))).kill();
             Files.write(source, lines(LINES / 2, LINES), StandardOpenOption.APPEND);
-            assertEquals(lines(0, LINES), reader.await(LINES, PATIENCE));
+            assertEquals(lines(0, LINES), reader.await(LINES, TIMEOUT));
         } finally {
-            workers.values().forEach(Background::close);
+            workers.values().forEach(BackgroundProcess::close);
         }
-        clear(here);
+        clear(workDir);
     }
 
     private static List<String> lines(int from, int to) {
         return IntStream.range(from, to).mapToObj(i -> "line " + i).toList();
     }
 
-    private static boolean isTaken(int port, Path source) throws InterruptedException {
+    private static boolean tryCreateConnector(int port, Path source) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:%d/connectors/lines/config".formatted(port)))
                 .header("Content-Type", "application/json")
@@ -149,8 +149,8 @@ final class ConnectIT {
     }
 
     /** The port of the worker that has the connector's task. */
-    private static int whoReads(int port) {
-        return Await.value("a task that runs", PATIENCE, () -> {
+    private static int portOfTaskWorker(int port) {
+        return Await.value("a task that runs", TIMEOUT, () -> {
             URI status = URI.create("http://127.0.0.1:%d/connectors/lines/status".formatted(port));
             try (HttpClient http = HttpClient.newHttpClient()) {
                 Matcher task = RUNNING_TASK.matcher(
@@ -161,34 +161,34 @@ final class ConnectIT {
         });
     }
 
-    private static void clear(Path here) throws IOException {
-        for (String folder : LINKED) {
-            Files.delete(here.resolve(folder));
+    private static void clear(Path workDir) throws IOException {
+        for (String link : LINKED) {
+            Files.delete(workDir.resolve(link));
         }
     }
 
     /** A folder like an unpacked distribution, whose configuration this test may edit. */
-    private void layOut(Path here, String worker) throws IOException {
+    private void createInstallation(Path workDir, String worker) throws IOException {
         Path home = cluster.distribution().home();
-        for (String folder : LINKED) {
-            Files.createSymbolicLink(here.resolve(folder), home.resolve(folder));
+        for (String link : LINKED) {
+            Files.createSymbolicLink(workDir.resolve(link), home.resolve(link));
         }
-        Path config = Files.createDirectory(here.resolve("config"));
+        Path config = Files.createDirectory(workDir.resolve("config"));
         for (String file : List.of(worker, "connect-file-source.properties", "connect-file-sink.properties")) {
             Files.copy(home.resolve("config").resolve(file), config.resolve(file));
         }
     }
 
-    private void configure(Path here, String file, String lines) throws IOException {
+    private void configure(Path workDir, String file, String lines) throws IOException {
         Files.writeString(
-                here.resolve("config").resolve(file),
+                workDir.resolve("config").resolve(file),
                 "bootstrap.servers=%s%n%s".formatted(cluster.bootstrap(), lines),
                 StandardOpenOption.APPEND);
     }
 
-    private static Background worker(Path here) {
+    private static BackgroundProcess worker(Path workDir) {
         return start(
-                here,
+                workDir,
                 "worker.out",
                 "bin/connect-standalone.sh",
                 "config/connect-standalone.properties",
@@ -196,27 +196,27 @@ final class ConnectIT {
                 "config/connect-file-sink.properties");
     }
 
-    private Background distributed(Path here, int port) throws IOException {
+    private BackgroundProcess distributed(Path workDir, int port) throws IOException {
         String file = "worker-%d.properties".formatted(port);
-        Path config = here.resolve("config");
+        Path config = workDir.resolve("config");
         Files.copy(config.resolve("connect-distributed.properties"), config.resolve(file));
-        configure(here, file, """
+        configure(workDir, file, """
                 listeners=http://127.0.0.1:%d
                 exactly.once.source.support=enabled
                 session.timeout.ms=6000
                 heartbeat.interval.ms=1000
                 scheduled.rebalance.max.delay.ms=500
                 """.formatted(port));
-        return start(here, "worker-%d.out".formatted(port), "bin/connect-distributed.sh", "config/" + file);
+        return start(workDir, "worker-%d.out".formatted(port), "bin/connect-distributed.sh", "config/" + file);
     }
 
-    private static Background start(Path here, String output, String... command) {
-        return Background.start(
-                List.of(command), here, Map.of("LOG_DIR", here.resolve("logs").toString()), here.resolve(output));
+    private static BackgroundProcess start(Path workDir, String output, String... command) {
+        return BackgroundProcess.start(
+                List.of(command), workDir, Map.of("LOG_DIR", workDir.resolve("logs").toString()), workDir.resolve(output));
     }
 
-    private static void awaitEqual(Path source, Path sink, Background worker) {
-        Await.until("the sink file equals the source file", PATIENCE, () -> {
+    private static void awaitEqual(Path source, Path sink, BackgroundProcess worker) {
+        Await.until("the sink file equals the source file", TIMEOUT, () -> {
             assertTrue(worker.isAlive(), () -> "the worker ended:\n" + worker.output());
             return Files.exists(sink) && Files.mismatch(source, sink) == -1;
         });

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Ports;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
@@ -55,16 +55,16 @@ final class ContainerIT {
                 admin.createTopics(List.of(new NewTopic("boxed", 1, (short) 1)))
                         .all()
                         .get();
-                List<Answers> answers;
+                List<ProduceResults> results;
                 try (var producer = new SteadyProducer(client, "boxed", 1, 500, 100)) {
                     Await.until("1000 records", START, () -> producer.acknowledged() >= 1_000);
-                    answers = producer.finish();
+                    results = producer.finish();
                 }
                 var docker = container.getDockerClient();
                 docker.killContainerCmd(container.getContainerId()).exec();
                 docker.startContainerCmd(container.getContainerId()).exec();
                 awaitReady(admin);
-                var verdict = Verdict.of(answers, TopicReader.readAll(client, "boxed", 1));
+                var verdict = Verdict.of(results, TopicReader.readAll(client, "boxed", 1));
                 assertTrue(verdict.clean(), verdict::toString);
             }
         }
@@ -72,7 +72,7 @@ final class ContainerIT {
 
     /** As OpenShift runs it, in a pod beside Services whose names begin with kafka. */
     @Test
-    void anyUserWithNothingToWriteButTheVolumeServesGroups() throws Exception {
+    void arbitraryUserWithReadOnlyRootFileSystemServesGroups() throws Exception {
         int port = Ports.free();
         try (var container = TestImage.container(port, TestImage.environment("bitnami-alone", 0, port, ""))) {
             container
@@ -98,7 +98,7 @@ final class ContainerIT {
     }
 
     @Test
-    void topicsOfTheEnvironmentAreMadeOnce() throws Exception {
+    void topicsFromTheEnvironmentAreCreatedOnce() throws Exception {
         int port = Ports.free();
         try (var container = TestImage.container(port, TestImage.environment("zookeeper-era", 0, port, ""))) {
             container.start();
@@ -129,8 +129,8 @@ final class ContainerIT {
                 awaitReady(admin);
                 assertEquals(Set.of("orders", "log"), admin.listTopics().names().get());
             }
-            String said = container.getLogs();
-            assertTrue(said.contains("ZooKeeper is not needed any more"), said);
+            String output = container.getLogs();
+            assertTrue(output.contains("ZooKeeper is not needed any more"), output);
         }
     }
 
@@ -143,16 +143,16 @@ final class ContainerIT {
         "/bitnami/kafka/config/server.properties, UTF-16BE",
         "/opt/bitnami/kafka/config/server.properties, UTF-8"
     })
-    void aMountedFileIsRead(String place, String encoding, @TempDir Path folder) throws Exception {
-        Path file = folder.resolve("server.properties");
+    void aMountedFileIsRead(String mountPath, String encoding, @TempDir Path directory) throws Exception {
+        Path file = directory.resolve("server.properties");
         // As Notepad and PowerShell save it.
         Files.write(file, "\uFEFFbroker.id=3\r\n".getBytes(Charset.forName(encoding)));
         String show = "/opt/odradek/docker/configure.sh /tmp/made && cat /tmp/made";
-        List<String> made = Command.of(
+        List<String> generated = Command.of(
                         "docker",
                         "run",
                         "--rm",
-                        "--volume=" + file + ":" + place + ":ro",
+                        "--volume=" + file + ":" + mountPath + ":ro",
                         "--env=KAFKA_NUM_PARTITIONS=8",
                         TestImage.NAME,
                         "bash",
@@ -162,9 +162,9 @@ final class ContainerIT {
                 .ok()
                 .lines()
                 .toList();
-        assertEquals("broker.id=3", made.getFirst());
-        assertEquals(!place.contains("bitnami"), made.contains("num.partitions=8"), made::toString);
-        assertTrue(made.contains("node.id=3"), made::toString);
+        assertEquals("broker.id=3", generated.getFirst());
+        assertEquals(!mountPath.contains("bitnami"), generated.contains("num.partitions=8"), generated::toString);
+        assertTrue(generated.contains("node.id=3"), generated::toString);
     }
 
     private static Map<String, Object> client(int port) {

@@ -41,9 +41,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
 final class DamagedDiskIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int RECORDS = 3_000;
-    private static final TopicPartition AT = new TopicPartition("spool", 0);
+    private static final TopicPartition PARTITION = new TopicPartition("spool", 0);
 
     private final long seed = Long.getLong("odradek.firstSeed", 1);
     private final Random random = new Random(seed);
@@ -54,16 +54,16 @@ final class DamagedDiskIT {
     @BeforeAll
     void write() throws Exception {
         System.out.println("flips drawn from " + seed);
-        cluster.createTopic(AT.topic(), 1, 3, Map.of("segment.bytes", "1048576"));
+        cluster.createTopic(PARTITION.topic(), 1, 3, Map.of("segment.bytes", "1048576"));
         try (var producer = new KafkaProducer<>(
                 cluster.client(Map.of("batch.size", "8000", "acks", "all")),
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
-                var _ = producer.send(new ProducerRecord<>(AT.topic(), 0, null, value(i)));
+                var _ = producer.send(new ProducerRecord<>(PARTITION.topic(), 0, null, value(i)));
             }
         }
-        cluster.awaitInSync(AT.topic(), 3, SOON);
+        cluster.awaitInSync(PARTITION.topic(), 3, TIMEOUT);
     }
 
     @AfterAll
@@ -105,10 +105,10 @@ final class DamagedDiskIT {
     private void readAll() {
         var settings = cluster.client(Map.of("auto.offset.reset", "none"));
         try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            consumer.assign(List.of(AT));
-            consumer.seekToBeginning(List.of(AT));
+            consumer.assign(List.of(PARTITION));
+            consumer.seekToBeginning(List.of(PARTITION));
             int next = 0;
-            long deadline = System.nanoTime() + SOON.toNanos();
+            long deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (next < RECORDS) {
                 assertTrue(System.nanoTime() < deadline, "reading stalled at " + next);
                 for (ConsumerRecord<byte[], byte[]> one : consumer.poll(Duration.ofMillis(200))) {
@@ -121,7 +121,7 @@ final class DamagedDiskIT {
     }
 
     private void damageWhileDown(NodeProcess node) throws Exception {
-        assertEquals(143, node.stop(SOON), "SIGTERM");
+        assertEquals(143, node.stop(TIMEOUT), "SIGTERM");
         List<Path> files = segments(node);
         byte[] closed = Files.readAllBytes(files.getFirst());
         byte[] active = Files.readAllBytes(files.getLast());
@@ -129,21 +129,21 @@ final class DamagedDiskIT {
         flip(files.getLast());
         long before = repairs(node);
         node.start();
-        cluster.awaitInSync(AT.topic(), 3, SOON);
+        cluster.awaitInSync(PARTITION.topic(), 3, TIMEOUT);
         readAll();
-        Await.until("both are repaired", SOON, () -> repairs(node) >= before + 2);
+        Await.until("both are repaired", TIMEOUT, () -> repairs(node) >= before + 2);
         assertArrayEquals(closed, Files.readAllBytes(files.getFirst()));
         assertArrayEquals(active, Files.readAllBytes(files.getLast()));
         readAll();
     }
 
     @Test
-    void aLeadersSegmentsAreRepairedBeforeAnybodyIsSentThem() throws Exception {
+    void leaderSegmentsAreRepairedBeforeTheyAreServed() throws Exception {
         // The preferred leader: it leads again as soon as it is back.
         NodeProcess leader = cluster.node(
                 cluster.partitions("spool").getFirst().replicas().getFirst().id());
         damageWhileDown(leader);
-        Await.until("it leads again", SOON, () -> cluster.leader(AT) == leader);
+        Await.until("it leads again", TIMEOUT, () -> cluster.leader(PARTITION) == leader);
         readAll();
     }
 
@@ -153,18 +153,18 @@ final class DamagedDiskIT {
     }
 
     private NodeProcess follower() {
-        NodeProcess leader = cluster.leader(AT);
+        NodeProcess leader = cluster.leader(PARTITION);
         return cluster.brokers().stream().filter(n -> n != leader).findFirst().orElseThrow();
     }
 
     @Test
-    void aScrubFindsWhatNobodyReads() throws Exception {
+    void scrubberFindsCorruptionInUnreadRecords() throws Exception {
         NodeProcess node = follower();
         Path file = segments(node).get(1);
-        byte[] right = Files.readAllBytes(file);
+        byte[] original = Files.readAllBytes(file);
         long before = repairs(node);
         flip(file);
-        Await.until("it is repaired", SOON, () -> repairs(node) > before);
-        assertArrayEquals(right, Files.readAllBytes(file));
+        Await.until("it is repaired", TIMEOUT, () -> repairs(node) > before);
+        assertArrayEquals(original, Files.readAllBytes(file));
     }
 }

@@ -43,14 +43,14 @@ final class DelegationTokensIT {
     private static final KafkaPrincipal OTTO = new KafkaPrincipal("User", "otto");
 
     /** The listener's ports, but for their last digit, which is the node's id. */
-    private final int ports = Ports.freeTen();
+    private final int portPrefix = Ports.freeTen();
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("tokens", 3)
             .with(
                     "listeners",
                     "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},SHY://127.0.0.1:%d{node}"
-                            .formatted(ports))
-            .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(ports))
+                            .formatted(portPrefix))
+            .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(portPrefix))
             .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SHY:SASL_PLAINTEXT")
             .with("inter.broker.listener.name", "PLAINTEXT")
             .with("listener.name.shy.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512")
@@ -72,7 +72,7 @@ final class DelegationTokensIT {
 
     private Map<String, Object> client(String mechanism, String login) {
         Map<String, Object> client = new HashMap<>();
-        client.put("bootstrap.servers", "127.0.0.1:%d1,127.0.0.1:%d2,127.0.0.1:%d3".formatted(ports, ports, ports));
+        client.put("bootstrap.servers", "127.0.0.1:%d1,127.0.0.1:%d2,127.0.0.1:%d3".formatted(portPrefix, portPrefix, portPrefix));
         client.put("security.protocol", "SASL_PLAINTEXT");
         client.put("sasl.mechanism", mechanism);
         client.put("sasl.jaas.config", "org.apache.kafka.common.security.%s;".formatted(login));
@@ -86,7 +86,7 @@ final class DelegationTokensIT {
                         .formatted(user, user.substring(0, 1))));
     }
 
-    private Map<String, Object> holder(String mechanism, DelegationToken token) {
+    private Map<String, Object> tokenClient(String mechanism, DelegationToken token) {
         return client(
                 mechanism,
                 "scram.ScramLoginModule required username=\"%s\" password=\"%s\" tokenauth=\"true\""
@@ -108,29 +108,29 @@ final class DelegationTokensIT {
         return admin.createDelegationToken(options).delegationToken().get();
     }
 
-    private static <T extends Throwable> void refused(Class<T> as, Executable attempt) {
+    private static <T extends Throwable> void assertRejected(Class<T> as, Executable attempt) {
         assertInstanceOf(as, assertThrows(ExecutionException.class, attempt).getCause());
     }
 
     @Test
-    void whoHoldsATokenWritesUntilItsOwnerEndsIt() throws Exception {
+    void tokenHolderCanProduceUntilTheOwnerExpiresTheToken() throws Exception {
         try (Admin anna = admin("anna");
                 Admin otto = admin("otto")) {
             DelegationToken token = create(anna, 3_600_000);
             byte[] hmac = token.hmac();
             assertTrue(anna.describeDelegationToken().delegationTokens().get().contains(token));
             for (String mechanism : List.of("SCRAM-SHA-256", "SCRAM-SHA-512")) {
-                write(holder(mechanism, token));
+                write(tokenClient(mechanism, token));
             }
-            try (Admin holder = Admin.create(holder("SCRAM-SHA-512", token))) {
-                refused(UnsupportedByAuthenticationException.class, () -> create(holder, -1));
+            try (Admin holder = Admin.create(tokenClient("SCRAM-SHA-512", token))) {
+                assertRejected(UnsupportedByAuthenticationException.class, () -> create(holder, -1));
             }
 
             assertEquals(
                     token.tokenInfo().maxTimestamp(),
                     otto.renewDelegationToken(hmac).expiryTimestamp().get());
             DelegationToken ottos = create(otto, -1);
-            refused(
+            assertRejected(
                     DelegationTokenOwnerMismatchException.class,
                     () -> anna.renewDelegationToken(ottos.hmac())
                             .expiryTimestamp()
@@ -138,19 +138,19 @@ final class DelegationTokensIT {
 
             var now = new ExpireDelegationTokenOptions().expiryTimePeriodMs(-1);
             anna.expireDelegationToken(hmac, now).expiryTimestamp().get();
-            refused(SaslAuthenticationException.class, () -> write(holder("SCRAM-SHA-512", token)));
-            refused(
+            assertRejected(SaslAuthenticationException.class, () -> write(tokenClient("SCRAM-SHA-512", token)));
+            assertRejected(
                     DelegationTokenNotFoundException.class,
                     () -> otto.renewDelegationToken(hmac).expiryTimestamp().get());
         }
     }
 
     @Test
-    void anExpiredTokenIsRefusedAndThenForgotten() throws Exception {
+    void expiredTokenIsRejectedAndThenRemoved() throws Exception {
         try (Admin anna = admin("anna")) {
             DelegationToken token = create(anna, 1);
             Thread.sleep(2);
-            refused(SaslAuthenticationException.class, () -> write(holder("SCRAM-SHA-256", token)));
+            assertRejected(SaslAuthenticationException.class, () -> write(tokenClient("SCRAM-SHA-256", token)));
             Await.until(
                     "the token is removed",
                     Duration.ofSeconds(30),

@@ -34,13 +34,13 @@ final class DisabledAlgorithmsIT {
     private static final int HANDSHAKE_RECORD = 22;
 
     @Test
-    void disabledSuitesAndSignaturesAreRefusedAndRsaKeyTransportIsNoDefault(@TempDir Path folder) throws Exception {
+    void disabledSuitesAndSignaturesAreRejectedAndRsaKeyTransportIsOffByDefault(@TempDir Path directory) throws Exception {
         // Unlike the JDK's own list, this one allows TLS_RSA_*.
         Path policy = Files.writeString(
-                folder.resolve("java.security"),
+                directory.resolve("java.security"),
                 "jdk.tls.disabledAlgorithms=TLSv1, TLSv1.1, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, rsa_pkcs1_sha1 usage HandshakeSignature\n");
-        int sealed = Ports.freeTen() * 10 + 1;
-        String addresses = "PLAINTEXT://127.0.0.1:{port},SSL://127.0.0.1:" + sealed;
+        int tlsPort = Ports.freeTen() * 10 + 1;
+        String addresses = "PLAINTEXT://127.0.0.1:{port},SSL://127.0.0.1:" + tlsPort;
         try (var cluster = ProcessCluster.start(ClusterSpec.combined("disabled-algorithms", 1)
                 .withEnvironment("KAFKA_OPTS", "-Djava.security.properties=" + policy)
                 .with("listeners", addresses + ",CONTROLLER://127.0.0.1:{controller}")
@@ -53,7 +53,7 @@ final class DisabledAlgorithmsIT {
                 .with("ssl.client.auth", "required")
                 .with("ssl.endpoint.identification.algorithm", ""))) {
             assertFalse(Files.readString(cluster.node(1).logFile()).contains("encrypts with the JDK's TLS"));
-            for (int port : new int[] {sealed, cluster.node(1).config().controllerPort()}) {
+            for (int port : new int[] {tlsPort, cluster.node(1).config().controllerPort()}) {
                 assertTrue(accepts(port, ECDHE_AES_256, RSA_SHA256));
                 assertFalse(accepts(port, ECDHE_AES_128, RSA_SHA256));
                 assertFalse(accepts(port, ECDHE_AES_256, RSA_SHA1));
@@ -66,14 +66,14 @@ final class DisabledAlgorithmsIT {
 
     /** Sends a TLS 1.2 ClientHello with one suite and one signature algorithm, which this JVM's own policy would forbid. */
     private static boolean accepts(int port, String suite, String signature) throws IOException {
-        String groups = "000a" + sized(2, sized(2, "0017"));
-        String pointFormats = "000b" + sized(2, sized(1, "00"));
-        String signatures = "000d" + sized(2, sized(2, signature));
-        String hello = "0303" + "5a".repeat(32) + sized(1, "") + sized(2, suite) + sized(1, "00")
-                + sized(2, groups + pointFormats + signatures);
+        String groups = "000a" + lengthPrefixed(2, lengthPrefixed(2, "0017"));
+        String pointFormats = "000b" + lengthPrefixed(2, lengthPrefixed(1, "00"));
+        String signatures = "000d" + lengthPrefixed(2, lengthPrefixed(2, signature));
+        String hello = "0303" + "5a".repeat(32) + lengthPrefixed(1, "") + lengthPrefixed(2, suite) + lengthPrefixed(1, "00")
+                + lengthPrefixed(2, groups + pointFormats + signatures);
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(30_000);
-            socket.getOutputStream().write(HexFormat.of().parseHex("160303" + sized(2, "01" + sized(3, hello))));
+            socket.getOutputStream().write(HexFormat.of().parseHex("160303" + lengthPrefixed(2, "01" + lengthPrefixed(3, hello))));
             return socket.getInputStream().read() == HANDSHAKE_RECORD;
         }
     }
@@ -97,7 +97,7 @@ final class DisabledAlgorithmsIT {
         return client.exitValue() == 0;
     }
 
-    private static String sized(int lengthBytes, String hex) {
+    private static String lengthPrefixed(int lengthBytes, String hex) {
         return HexFormat.of().toHexDigits(hex.length() / 2, 2 * lengthBytes) + hex;
     }
 }

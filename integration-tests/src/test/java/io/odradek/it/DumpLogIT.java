@@ -31,10 +31,10 @@ final class DumpLogIT {
                     .run()
                     .ok();
             Path data = cluster.node(1).config().dataDir();
-            String shown = dump(cluster, data.resolve("wool-0/00000000000000000000.log"))
+            String output = dump(cluster, data.resolve("wool-0/00000000000000000000.log"))
                     .ok();
-            assertTrue(shown.contains("offset: 0 ") && shown.contains(" payload: a thread"), shown);
-            assertTrue(shown.contains(" payload: and another"), shown);
+            assertTrue(output.contains("offset: 0 ") && output.contains(" payload: a thread"), output);
+            assertTrue(output.contains(" payload: and another"), output);
 
             Command.Result metadata = dump(cluster, data.resolve("__cluster_metadata-0/00000000000000000001.raftlog"));
             assertEquals(1, metadata.status(), metadata::toString);

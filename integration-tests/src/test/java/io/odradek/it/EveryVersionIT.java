@@ -73,7 +73,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SideBySide
 final class EveryVersionIT {
     private static final String TOPIC = "versions";
-    private static final String MARKED = "marked";
+    private static final String MARKER_TOPIC = "marked";
     private static final int RECORDS = 10;
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("every-version", 1));
@@ -84,10 +84,10 @@ final class EveryVersionIT {
     }
 
     @BeforeAll
-    void writeSomething() throws Exception {
+    void writeRecords() throws Exception {
         cluster.createTopic(TOPIC, 1, 1, Map.of());
         cluster.createTopic("produced", 1, 1, Map.of());
-        cluster.createTopic(MARKED, 1, 1, Map.of());
+        cluster.createTopic(MARKER_TOPIC, 1, 1, Map.of());
         topicId = id(TOPIC);
         try (var connection = connect()) {
             // A replica leads a moment after the metadata say so; real clients try again.
@@ -96,7 +96,7 @@ final class EveryVersionIT {
                     Duration.ofSeconds(10),
                     () -> offset(connection, (short) 1, -1, TOPIC).errorCode() == 0
                             && offset(connection, (short) 1, -1, "produced").errorCode() == 0
-                            && offset(connection, (short) 1, -1, MARKED).errorCode() == 0);
+                            && offset(connection, (short) 1, -1, MARKER_TOPIC).errorCode() == 0);
             for (int i = 0; i < RECORDS; i++) {
                 produce(connection, (short) 9, TOPIC);
             }
@@ -138,8 +138,8 @@ final class EveryVersionIT {
             var topics = new OffsetForLeaderEpochRequestData.OffsetForLeaderTopicCollection(
                     List.of(topic).iterator());
             var request = new OffsetForLeaderEpochRequestData().setTopics(topics);
-            var answer = connection.call(version, request, new OffsetForLeaderEpochResponseData());
-            var found = answer.topics().find(TOPIC).partitions().getFirst();
+            var response = connection.call(version, request, new OffsetForLeaderEpochResponseData());
+            var found = response.topics().find(TOPIC).partitions().getFirst();
             assertEquals(0, found.errorCode());
             assertEquals(RECORDS, found.endOffset());
         });
@@ -148,11 +148,11 @@ final class EveryVersionIT {
     @TestFactory
     Stream<DynamicTest> markersAreWritten() {
         return versions(1, 2, (connection, version) -> {
-            var topic = new WritableTxnMarkerTopic().setName(MARKED).setPartitionIndexes(List.of(0, 7));
+            var topic = new WritableTxnMarkerTopic().setName(MARKER_TOPIC).setPartitionIndexes(List.of(0, 7));
             var marker = new WritableTxnMarker().setProducerId(5).setTopics(List.of(topic));
             var request = new WriteTxnMarkersRequestData().setMarkers(List.of(marker));
-            var answer = connection.call(version, request, new WriteTxnMarkersResponseData());
-            var errors = answer.markers().getFirst().topics().getFirst().partitions().stream()
+            var response = connection.call(version, request, new WriteTxnMarkersResponseData());
+            var errors = response.markers().getFirst().topics().getFirst().partitions().stream()
                     .map(partition -> partition.errorCode())
                     .toList();
             assertEquals(List.of((short) 0, Errors.UNKNOWN_TOPIC_OR_PARTITION.code()), errors);
@@ -168,8 +168,8 @@ final class EveryVersionIT {
             var request = new DescribeProducersRequestData()
                     .setTopics(new DescribeProducersRequestData.TopicRequestCollection(
                             List.of(topic).iterator()));
-            var answer = connection.call(version, request, new DescribeProducersResponseData());
-            assertEquals(0, answer.topics().getFirst().partitions().getFirst().errorCode());
+            var response = connection.call(version, request, new DescribeProducersResponseData());
+            assertEquals(0, response.topics().getFirst().partitions().getFirst().errorCode());
         });
     }
 
@@ -178,9 +178,9 @@ final class EveryVersionIT {
         return versions(0, 13, (connection, version) -> {
             var topic = new MetadataRequestTopic().setName(TOPIC);
             var request = new MetadataRequestData().setTopics(List.of(topic));
-            var answer = connection.call(version, request, new MetadataResponseData());
-            assertEquals(1, answer.brokers().size());
-            var found = answer.topics().find(TOPIC);
+            var response = connection.call(version, request, new MetadataResponseData());
+            assertEquals(1, response.brokers().size());
+            var found = response.topics().find(TOPIC);
             assertEquals(0, found.errorCode());
             assertEquals(1, found.partitions().getFirst().leaderId());
         });
@@ -202,8 +202,8 @@ final class EveryVersionIT {
     Stream<DynamicTest> describeLogDirsShowsTheReplica() {
         return versions(1, 5, (connection, version) -> {
             var request = new DescribeLogDirsRequestData().setTopics(null);
-            var answer = connection.call(version, request, new DescribeLogDirsResponseData());
-            assertTrue(answer.results().getFirst().topics().stream()
+            var response = connection.call(version, request, new DescribeLogDirsResponseData());
+            assertTrue(response.results().getFirst().topics().stream()
                     .anyMatch(t -> t.name().equals(TOPIC)));
         });
     }
@@ -216,9 +216,9 @@ final class EveryVersionIT {
                     .setTopicName("__cluster_metadata")
                     .setPartitions(List.of(partition));
             var request = new DescribeQuorumRequestData().setTopics(List.of(topic));
-            var answer = connection.call(version, request, new DescribeQuorumResponseData());
-            assertEquals(0, answer.errorCode(), answer::toString);
-            var found = answer.topics().getFirst().partitions().getFirst();
+            var response = connection.call(version, request, new DescribeQuorumResponseData());
+            assertEquals(0, response.errorCode(), response::toString);
+            var found = response.topics().getFirst().partitions().getFirst();
             assertEquals(0, found.errorCode());
             assertEquals(1, found.leaderId());
         });
@@ -247,8 +247,8 @@ final class EveryVersionIT {
                 new ProduceRequestData.TopicProduceDataCollection(List.of(topic).iterator());
         var request =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs(5_000).setTopicData(topics);
-        var answer = connection.call(version, request, new ProduceResponseData());
-        var found = answer.responses().iterator().next().partitionResponses().getFirst();
+        var response = connection.call(version, request, new ProduceResponseData());
+        var found = response.responses().iterator().next().partitionResponses().getFirst();
         assertEquals(0, found.errorCode(), found::toString);
         assertTrue(found.baseOffset() >= 0);
     }
@@ -268,9 +268,9 @@ final class EveryVersionIT {
                 .setSessionId(0)
                 .setSessionEpoch(version >= 7 ? 0 : -1)
                 .setTopics(List.of(topic));
-        var answer = connection.call(version, request, new FetchResponseData());
-        assertEquals(0, answer.errorCode());
-        var found = answer.responses().getFirst().partitions().getFirst();
+        var response = connection.call(version, request, new FetchResponseData());
+        assertEquals(0, response.errorCode());
+        var found = response.responses().getFirst().partitions().getFirst();
         assertEquals(0, found.errorCode());
         assertEquals(RECORDS, found.highWatermark());
         var values = new ArrayList<String>();
@@ -281,7 +281,7 @@ final class EveryVersionIT {
                         r -> values.add(StandardCharsets.UTF_8.decode(r.value()).toString()));
         assertEquals(RECORDS, values.size());
         assertEquals("version 9", values.getFirst());
-        assertEquals(version >= 7, answer.sessionId() != 0, "a session");
+        assertEquals(version >= 7, response.sessionId() != 0, "a session");
     }
 
     private static long offset(RawConnection connection, short version, long timestamp) throws Exception {
@@ -295,8 +295,8 @@ final class EveryVersionIT {
         var partition = new ListOffsetsPartition().setPartitionIndex(0).setTimestamp(timestamp);
         var topic = new ListOffsetsTopic().setName(name).setPartitions(List.of(partition));
         var request = new ListOffsetsRequestData().setReplicaId(-1).setTopics(List.of(topic));
-        var answer = connection.call(version, request, new ListOffsetsResponseData());
-        return answer.topics().getFirst().partitions().getFirst();
+        var response = connection.call(version, request, new ListOffsetsResponseData());
+        return response.topics().getFirst().partitions().getFirst();
     }
 
     private Uuid id(String topic) throws Exception {

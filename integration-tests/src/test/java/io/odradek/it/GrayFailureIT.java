@@ -6,7 +6,7 @@ import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.disk.FailingDisk;
-import io.odradek.it.explain.AilingDisk;
+import io.odradek.it.explain.DegradedDisk;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(LogTails.class)
 final class GrayFailureIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(25);
+    private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     private final int port = Ports.free();
 
@@ -33,21 +33,21 @@ final class GrayFailureIT {
     void aNodeWhoseFsyncHangsGivesUpItsPartitionsAndReportsIt() throws Exception {
         ClusterSpec spec = ClusterSpec.combined("gray", 3)
                 .with("metrics.listener", "127.0.0.{node}:" + port)
-                .withEnvironment("KAFKA_OPTS", "-Dodradek.disk=" + AilingDisk.class.getName())
-                .withEnvironment("CLASSPATH", classesOf(AilingDisk.class) + ":" + classesOf(FailingDisk.class));
+                .withEnvironment("KAFKA_OPTS", "-Dodradek.disk=" + DegradedDisk.class.getName())
+                .withEnvironment("CLASSPATH", classesOf(DegradedDisk.class) + ":" + classesOf(FailingDisk.class));
         try (var cluster = ProcessCluster.start(spec);
                 var producer =
                         new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {
             cluster.createTopic("t", 3, 3, Map.of("min.insync.replicas", "2"));
             writeToAll(producer);
-            NodeProcess sick = cluster.activeController();
-            Path hang = Files.writeString(Path.of(sick.config().dataDir() + ".slow"), "600000");
+            NodeProcess slowNode = cluster.activeController();
+            Path hang = Files.writeString(Path.of(slowNode.config().dataDir() + ".slow"), "600000");
             try {
                 writeToAll(producer);
-                await(sick, "/health/ready?verbose", 503, "its disk is much slower");
-                await(sick, "/health/safe-to-stop", 200, "safe to stop");
-                await(sick, "/metrics", 200, "odradek_broker_demoted 1");
-                sick.awaitLog("This broker is demoted");
+                await(slowNode, "/health/ready?verbose", 503, "its disk is much slower");
+                await(slowNode, "/health/safe-to-stop", 200, "safe to stop");
+                await(slowNode, "/metrics", 200, "odradek_broker_demoted 1");
+                slowNode.awaitLog("This broker is demoted");
             } finally {
                 Files.delete(hang);
             }
@@ -63,7 +63,7 @@ final class GrayFailureIT {
                 .mapToObj(p -> producer.send(new ProducerRecord<>("t", p, "k", "v")))
                 .toList();
         for (var record : sent) {
-            record.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            record.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
@@ -71,7 +71,7 @@ final class GrayFailureIT {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.%d:%d%s".formatted(node.id(), port, path)))
                 .build();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            Await.until(text + " at " + path, PATIENCE, () -> {
+            Await.until(text + " at " + path, TIMEOUT, () -> {
                 var response = client.send(request, HttpResponse.BodyHandlers.ofString());
                 return response.statusCode() == status && response.body().contains(text);
             });

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SideBySide
 final class GroupToolsIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int RECORDS = 60;
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("group-tools", 3));
@@ -55,7 +55,7 @@ final class GroupToolsIT {
     }
 
     @BeforeAll
-    void makeGroups() throws Exception {
+    void createGroups() throws Exception {
         cluster.createTopic("wool", 4, 3, Map.of());
         cluster.createTopic("thread", 2, 3, Map.of());
         for (String topic : List.of("wool", "thread")) {
@@ -91,7 +91,7 @@ final class GroupToolsIT {
 
     /** Until the group is stable, every member has work, and all that was written is committed. */
     private void awaitRead(String group, int size) {
-        Await.until("group " + group + " is stable with " + size + " members and has read everything", PATIENCE, () -> {
+        Await.until("group " + group + " is stable with " + size + " members and has read everything", TIMEOUT, () -> {
             var found = cluster.admin()
                     .describeConsumerGroups(List.of(group))
                     .all()
@@ -182,7 +182,7 @@ final class GroupToolsIT {
     }
 
     @Test
-    void refusalsAreTheSame() {
+    void errorsAreTheSame() {
         assertSameOut("--describe", "--group", "nobody");
         assertSame("--delete", "--group", "classic-live");
         assertSame("--delete", "--group", "consumer-live", "--group", "nobody");
@@ -192,7 +192,7 @@ final class GroupToolsIT {
     }
 
     @Test
-    void offsetsAreResetByFileForgottenAndTheGroupDeleted() throws Exception {
+    void offsetsAreResetFromAFileAndDeletedAndTheGroupIsDeleted() throws Exception {
         var wool = new TopicPartition("wool", 0);
         var thread = new TopicPartition("thread", 1);
         cluster.admin()
@@ -219,9 +219,9 @@ final class GroupToolsIT {
         assertEquals(new OffsetAndMetadata(3), committed("moved").get(wool));
         assertSame("--describe", "--group", "moved");
 
-        String forgotten = groups("--delete-offsets", "--group", "moved", "--topic", "wool")
+        String deleted = groups("--delete-offsets", "--group", "moved", "--topic", "wool")
                 .ok();
-        assertTrue(forgotten.startsWith("Request succeeded for deleting offsets from group moved."), forgotten);
+        assertTrue(deleted.startsWith("Request succeeded for deleting offsets from group moved."), deleted);
         assertEquals(Set.of(thread), committed("moved").keySet());
 
         assertEquals(
@@ -238,33 +238,33 @@ final class GroupToolsIT {
                 .toString();
     }
 
-    private record Answers(Result theirs, Result mine) {}
+    private record ResultPair(Result theirs, Result ours) {}
 
     /** Two commands take hardly longer than one: most of it is the start of a JVM. */
-    private Answers askBoth(String... args) {
+    private ResultPair runBoth(String... args) {
         var theirs = CompletableFuture.supplyAsync(() -> apache("consumer.group.ConsumerGroupCommand", args));
-        Result mine = groups(args);
-        return new Answers(theirs.join(), mine);
+        Result ours = groups(args);
+        return new ResultPair(theirs.join(), ours);
     }
 
     /** Both say the same on both streams and end the same; returns what ours prints. */
     private String assertSame(String... args) {
-        Answers answers = askBoth(args);
-        Result theirs = answers.theirs;
-        Result mine = answers.mine;
-        assertEquals(sorted(theirs.out()), sorted(mine.out()), mine::toString);
-        assertEquals(sorted(theirs.err()), sorted(mine.err()), mine::toString);
-        assertEquals(theirs.status(), mine.status(), mine::toString);
-        return mine.out();
+        ResultPair results = runBoth(args);
+        Result theirs = results.theirs;
+        Result ours = results.ours;
+        assertEquals(sorted(theirs.out()), sorted(ours.out()), ours::toString);
+        assertEquals(sorted(theirs.err()), sorted(ours.err()), ours::toString);
+        assertEquals(theirs.status(), ours.status(), ours::toString);
+        return ours.out();
     }
 
     /** Apache's adds a stack trace on its other stream. */
     private void assertSameOut(String... args) {
-        Answers answers = askBoth(args);
-        Result theirs = answers.theirs;
-        Result mine = answers.mine;
-        assertEquals(sorted(theirs.out()), sorted(mine.out()), mine::toString);
-        assertEquals(theirs.status(), mine.status(), mine::toString);
+        ResultPair results = runBoth(args);
+        Result theirs = results.theirs;
+        Result ours = results.ours;
+        assertEquals(sorted(theirs.out()), sorted(ours.out()), ours::toString);
+        assertEquals(theirs.status(), ours.status(), ours::toString);
     }
 
     private static List<String> sorted(String text) {

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(Lifecycle.PER_CLASS)
 final class GroupsIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int PARTITIONS = 6;
     private static final int WRITE_SECONDS = 12;
 
@@ -66,24 +66,24 @@ final class GroupsIT {
         String group = "workers-" + protocol;
         cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
         try (var first = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
-            Await.until("the first member has all", SOON, () -> first.assigned().size() == PARTITIONS);
+            Await.until("the first member has all", TIMEOUT, () -> first.assigned().size() == PARTITIONS);
             try (var second = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
                 Await.until(
                         "two members share",
-                        SOON,
+                        TIMEOUT,
                         () -> first.assigned().size() == PARTITIONS / 2
                                 && second.assigned().size() == PARTITIONS / 2);
                 NodeProcess coordinator =
                         cluster.node(describe(group).coordinator().id());
-                Set<String> written = writeWhile(topic, coordinator);
-                Await.until("all is read", SOON, () -> {
+                Set<String> written = writeAndKill(topic, coordinator);
+                Await.until("all is read", TIMEOUT, () -> {
                     Set<String> read = new HashSet<>(first.read());
                     read.addAll(second.read());
                     return read.containsAll(written);
                 });
                 Await.until(
                         "a living broker coordinates",
-                        SOON,
+                        TIMEOUT,
                         () -> describe(group).coordinator().id() != coordinator.id());
                 checkCommits(group, first);
                 checkCommits(group, second);
@@ -112,7 +112,7 @@ final class GroupsIT {
                 .get();
     }
 
-    private Set<String> writeWhile(String topic, NodeProcess victim) throws Exception {
+    private Set<String> writeAndKill(String topic, NodeProcess victim) throws Exception {
         Set<String> written = new HashSet<>();
         var config = cluster.client(Map.of("acks", "all"));
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
@@ -143,21 +143,21 @@ final class GroupsIT {
     }
 
     private void checkCommits(String group, CommittingMember member) throws Exception {
-        Map<TopicPartition, Long> promised = Map.copyOf(member.acknowledged());
-        Map<TopicPartition, OffsetAndMetadata> kept = cluster.admin()
+        Map<TopicPartition, Long> acknowledged = Map.copyOf(member.acknowledged());
+        Map<TopicPartition, OffsetAndMetadata> committed = cluster.admin()
                 .listConsumerGroupOffsets(group)
                 .partitionsToOffsetAndMetadata()
                 .get();
-        assertTrue(!promised.isEmpty(), "nothing was committed");
-        promised.forEach((partition, offset) -> {
-            long found = kept.containsKey(partition) ? kept.get(partition).offset() : -1;
+        assertTrue(!acknowledged.isEmpty(), "nothing was committed");
+        acknowledged.forEach((partition, offset) -> {
+            long found = committed.containsKey(partition) ? committed.get(partition).offset() : -1;
             assertTrue(found >= offset, () -> partition + " stands at " + found + ", promised " + offset);
         });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void apachesFormattersReadWhatWeKeep(String protocol) throws Exception {
+    void apacheFormattersReadOurOffsetsTopic(String protocol) throws Exception {
         String topic = "kept-" + protocol;
         String group = "keepers-" + protocol;
         cluster.createTopic(topic, 1, 3, Map.of());
@@ -182,7 +182,7 @@ final class GroupsIT {
                 .run()
                 .ok();
         assertEquals(25, read.lines().filter(l -> l.startsWith("line")).count(), read);
-        String offsets = kept("OffsetsMessageFormatter");
+        String offsets = formatOffsetsTopic("OffsetsMessageFormatter");
         assertTrue(
                 offsets.lines()
                         .anyMatch(l -> l.contains("\"group\":\"" + group + "\"")
@@ -190,7 +190,7 @@ final class GroupsIT {
                                 && l.contains("\"offset\":25")),
                 offsets);
         if (protocol.equals("classic")) {
-            String groups = kept("GroupMetadataMessageFormatter");
+            String groups = formatOffsetsTopic("GroupMetadataMessageFormatter");
             assertTrue(
                     groups.lines()
                             .anyMatch(l ->
@@ -204,7 +204,7 @@ final class GroupsIT {
     }
 
     /** All of {@code __consumer_offsets} as the formatter prints it. */
-    private String kept(String formatter) {
+    private String formatOffsetsTopic(String formatter) {
         return apache(
                         "consumer.ConsoleConsumer",
                         "--topic",
@@ -252,7 +252,7 @@ final class GroupsIT {
     }
 
     @Test
-    void clientsMayNotWriteWhatBrokersKeep() throws Exception {
+    void clientsMayNotProduceToInternalTopics() throws Exception {
         var config = cluster.client(Map.of());
         // Whoever comes first causes the topic.
         apache("consumer.ConsoleConsumer", "--topic", "none", "--group", "g", "--timeout-ms", "2000")

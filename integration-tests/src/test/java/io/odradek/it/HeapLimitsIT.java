@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @SideBySide
 final class HeapLimitsIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int PARTITIONS = 10;
     private static final int JOBS = 2_000;
 
@@ -75,7 +75,7 @@ final class HeapLimitsIT {
                 assertTrue(commit(cluster, stored.get(i % stored.size())));
             }
 
-            cluster.node(2).stop(SOON);
+            cluster.node(2).stop(TIMEOUT);
             cluster.node(1).kill();
             cluster.node(1).start();
             for (String group : stored) {
@@ -92,7 +92,7 @@ final class HeapLimitsIT {
             assertFalse(commit(cluster, "next-1") && commit(cluster, "next-2"));
             cluster.admin().deleteConsumerGroups(stored).all().get();
             assertTrue(commit(cluster, "next-2"));
-            assertRefused(
+            assertLimitExceeded(
                     "max.broker.partitions",
                     cluster.admin()
                             .createTopics(List.of(new NewTopic("large", 9_000, (short) 1)))
@@ -119,7 +119,7 @@ final class HeapLimitsIT {
             cluster.createTopic("t", 1, 1, Map.of());
             var record = new ProducerRecord<String, String>("t", "value");
             existing.send(record).get();
-            assertRefused("producer.state.max.bytes", late.send(record));
+            assertLimitExceeded("producer.state.max.bytes", late.send(record));
             existing.send(record).get();
             var expiry = new AlterConfigOp(new ConfigEntry("producer.id.expiration.ms", "1"), AlterConfigOp.OpType.SET);
             cluster.admin()
@@ -128,12 +128,12 @@ final class HeapLimitsIT {
                     .all()
                     .get();
             Await.until(
-                    "expiry frees memory", SOON, () -> late.send(record).get().hasOffset());
+                    "expiry frees memory", TIMEOUT, () -> late.send(record).get().hasOffset());
 
             assertThrows(RuntimeException.class, transactional::initTransactions);
             cluster.node(1).awaitLog("transaction.coordinator.state.max.bytes");
             worker.subscribe(List.of("t"));
-            assertThrows(RuntimeException.class, () -> worker.poll(SOON));
+            assertThrows(RuntimeException.class, () -> worker.poll(TIMEOUT));
             cluster.node(1).awaitLog("share.coordinator.state.max.bytes");
         }
     }
@@ -142,10 +142,10 @@ final class HeapLimitsIT {
         return new KafkaProducer<>(cluster.client(configs), new StringSerializer(), new StringSerializer());
     }
 
-    private static void assertRefused(String setting, Future<?> result) {
-        var refusal = assertInstanceOf(
+    private static void assertLimitExceeded(String setting, Future<?> result) {
+        var error = assertInstanceOf(
                 PolicyViolationException.class,
                 assertThrows(ExecutionException.class, result::get).getCause());
-        assertTrue(refusal.toString().contains(setting), refusal::toString);
+        assertTrue(error.toString().contains(setting), error::toString);
     }
 }

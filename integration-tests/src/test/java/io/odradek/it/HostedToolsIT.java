@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SideBySide
 final class HostedToolsIT {
     @Test
-    void brokersBalanceByThemselvesAndOpenNoConsoleToStrangers() throws Exception {
+    void brokersBalanceContinuouslyAndOpenNoUnauthenticatedPublicConsole() throws Exception {
         int console = Ports.free();
         var spec = ClusterSpec.combined("hosted", 2)
                 .with("balance.continuous", "true")

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
@@ -66,7 +66,7 @@ final class ImageEntrypointIT {
                 .lines()
                 .forEach(line::add);
         line.add(image.resolve("docker/entrypoint.sh").toString());
-        try (var node = Background.start(line, image, Map.of(), image.resolve("console.log"))) {
+        try (var node = BackgroundProcess.start(line, image, Map.of(), image.resolve("console.log"))) {
             Await.until(
                     "the node to start or exit",
                     Duration.ofMinutes(3),
@@ -74,8 +74,8 @@ final class ImageEntrypointIT {
             assertTrue(node.isAlive(), node::output);
             for (String mechanism : List.of("PLAIN", "SCRAM-SHA-512")) {
                 assertEquals(1, countBrokers(mechanism, "anna@example.com", "a=]secret"));
-                var refused = assertThrows(ExecutionException.class, () -> countBrokers(mechanism, "user", "bitnami"));
-                assertInstanceOf(SaslAuthenticationException.class, refused.getCause());
+                var rejected = assertThrows(ExecutionException.class, () -> countBrokers(mechanism, "user", "bitnami"));
+                assertInstanceOf(SaslAuthenticationException.class, rejected.getCause());
             }
             assertTrue(countBeans(Map.of(JMXConnector.CREDENTIALS, new String[] {"monitor", "jmx-secret"})) > 0);
             assertThrows(SecurityException.class, () -> countBeans(Map.of()));

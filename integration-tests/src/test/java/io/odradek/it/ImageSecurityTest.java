@@ -29,10 +29,10 @@ final class ImageSecurityTest {
             KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL=PLAIN
             KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN""";
 
-    private final Path folder;
+    private final Path directory;
 
-    ImageSecurityTest(@TempDir Path folder) {
-        this.folder = folder;
+    ImageSecurityTest(@TempDir Path directory) {
+        this.directory = directory;
     }
 
     @Test
@@ -53,7 +53,7 @@ final class ImageSecurityTest {
     @Test
     void creatingTopicsOpensNoPlaintextListenerUnlessOneIsConfigured() throws IOException {
         String topics = "KAFKA_CREATE_TOPICS=orders:1:1";
-        refused("add TOPICS:PLAINTEXT", SSL, topics);
+        assertRejected("add TOPICS:PLAINTEXT", SSL, topics);
         expect(
                 settings(SSL, topics, "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=SSL:SSL,TOPICS:PLAINTEXT"),
                 "listeners=SSL://:9092,TOPICS://127.0.0.1:19092,CONTROLLER://localhost:9093");
@@ -65,8 +65,8 @@ final class ImageSecurityTest {
     @Test
     void aSecuredClusterMustChooseTheControllersProtocol() throws IOException {
         String voters = "KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka-1:9093,2@kafka-2:9093";
-        refused("controller listener CONTROLLER has no protocol", SSL, voters);
-        refused("controller listener CONTROLLER has no protocol", SSL, voters, "KAFKA_NODE_ID=7");
+        assertRejected("controller listener CONTROLLER has no protocol", SSL, voters);
+        assertRejected("controller listener CONTROLLER has no protocol", SSL, voters, "KAFKA_NODE_ID=7");
         expect(
                 settings(SSL, voters, "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=SSL:SSL,CONTROLLER:SSL"),
                 "listeners=SSL://:9092,CONTROLLER://:9093",
@@ -82,9 +82,9 @@ final class ImageSecurityTest {
                         "KAFKA_TLS_SASL_SSL_CLIENT_AUTH=requested"),
                 "ssl.client.auth=required",
                 "listener.name.sasl_ssl.ssl.client.auth=requested");
-        refused("KAFKA_TLS_CLIENT_AUTH must be none, requested or required", SSL, "KAFKA_TLS_CLIENT_AUTH=true");
-        refused("listener OUTSIDE", SSL, "KAFKA_TLS_OUTSIDE_CLIENT_AUTH=required");
-        refused("KAFKA_TLS_CLIENTAUTH is not supported", SSL, "KAFKA_TLS_CLIENTAUTH=required");
+        assertRejected("KAFKA_TLS_CLIENT_AUTH must be none, requested or required", SSL, "KAFKA_TLS_CLIENT_AUTH=true");
+        assertRejected("listener OUTSIDE", SSL, "KAFKA_TLS_OUTSIDE_CLIENT_AUTH=required");
+        assertRejected("KAFKA_TLS_CLIENTAUTH is not supported", SSL, "KAFKA_TLS_CLIENTAUTH=required");
         assertNull(settings(SSL, "KAFKA_TLS_SERVICE_HOST=10.96.0.5", "KAFKA_TLS_PORT=tcp://10.96.0.5:9092")
                 .get("ssl.client.auth"));
     }
@@ -108,7 +108,7 @@ final class ImageSecurityTest {
         write("node.jks", "");
         write("trust.jks", "");
         write("store", "\uFEFFstore secret\r\n");
-        Files.writeString(folder.resolve("key"), "k\\ey\r\n", StandardCharsets.UTF_16);
+        Files.writeString(directory.resolve("key"), "k\\ey\r\n", StandardCharsets.UTF_16);
         String variables = """
                 KAFKA_SSL_KEYSTORE_FILENAME=node.jks
                 KAFKA_SSL_KEYSTORE_CREDENTIALS=store
@@ -118,22 +118,22 @@ final class ImageSecurityTest {
         Properties settings = settings(SSL, variables);
         expect(
                 settings,
-                "ssl.keystore.location=" + folder.resolve("node.jks"),
+                "ssl.keystore.location=" + directory.resolve("node.jks"),
                 "ssl.keystore.password=store secret",
                 "ssl.key.password=k\\ey",
-                "ssl.truststore.location=" + folder.resolve("trust.jks"),
+                "ssl.truststore.location=" + directory.resolve("trust.jks"),
                 "ssl.truststore.password=store secret");
         assertNull(settings.get("ssl.keystore.filename"));
         assertNull(settings.get("ssl.client.auth"));
-        refused("KAFKA_SSL_KEY_CREDENTIALS names " + folder.resolve("gone"), SSL, "KAFKA_SSL_KEY_CREDENTIALS=gone");
-        refused("KAFKA_SSL_KEYSTORE_FILENAME names", SSL, "KAFKA_SSL_KEYSTORE_FILENAME=gone");
+        assertRejected("KAFKA_SSL_KEY_CREDENTIALS names " + directory.resolve("gone"), SSL, "KAFKA_SSL_KEY_CREDENTIALS=gone");
+        assertRejected("KAFKA_SSL_KEYSTORE_FILENAME names", SSL, "KAFKA_SSL_KEYSTORE_FILENAME=gone");
     }
 
     @Test
     void bitnamisStoresRequireClientCertificatesByDefault() throws IOException {
-        refused("Mount kafka.keystore.jks", SSL, "KAFKA_CERTIFICATE_PASSWORD=secret");
+        assertRejected("Mount kafka.keystore.jks", SSL, "KAFKA_CERTIFICATE_PASSWORD=secret");
         Path keystore = write("certs/kafka.keystore.jks", "");
-        refused("no truststore", SSL);
+        assertRejected("no truststore", SSL);
         Path truststore = write("certs/kafka.truststore.jks", "");
         expect(
                 settings(SSL, "KAFKA_CERTIFICATE_PASSWORD_FILE=" + write("password", "secret\n")),
@@ -144,8 +144,8 @@ final class ImageSecurityTest {
                 "ssl.key.password=secret",
                 "ssl.truststore.password=secret");
         expect(settings(SSL, "KAFKA_TLS_CLIENT_AUTH=none"), "ssl.client.auth=none");
-        refused("KAFKA_CERTIFICATE_PASSWORD_FILE names", SSL, "KAFKA_CERTIFICATE_PASSWORD_FILE=" + folder + "/gone");
-        refused("KAFKA_TLS_TYPE must be", SSL, "KAFKA_TLS_TYPE=DER");
+        assertRejected("KAFKA_CERTIFICATE_PASSWORD_FILE names", SSL, "KAFKA_CERTIFICATE_PASSWORD_FILE=" + directory + "/gone");
+        assertRejected("KAFKA_TLS_TYPE must be", SSL, "KAFKA_TLS_TYPE=DER");
     }
 
     @Test
@@ -190,8 +190,8 @@ final class ImageSecurityTest {
                         "SCRAM-SHA-512=[name=\"anna\",password=\"one\"]",
                         "SCRAM-SHA-256=[name=\"a@example.com\",password=\"t\\wo\"]",
                         "SCRAM-SHA-512=[name=\"a@example.com\",password=\"t\\wo\"]"),
-                Set.copyOf(Files.readAllLines(folder.resolve("users"))));
-        refused("has 2 entries", BITNAMI_SASL, "KAFKA_CLIENT_USERS=a,b", "KAFKA_CLIENT_PASSWORDS=secret");
+                Set.copyOf(Files.readAllLines(directory.resolve("users"))));
+        assertRejected("has 2 entries", BITNAMI_SASL, "KAFKA_CLIENT_USERS=a,b", "KAFKA_CLIENT_PASSWORDS=secret");
 
         write("kafka_jaas.conf", "");
         assertFalse(settings(BITNAMI_SASL, accounts).toString().contains("jaas"));
@@ -200,7 +200,7 @@ final class ImageSecurityTest {
     @Test
     void defaultAccountsExistOnlyBesideBitnamisVariables() throws IOException {
         assertFalse(settings(BITNAMI_SASL).toString().contains("bitnami"));
-        assertFalse(Files.exists(folder.resolve("users")));
+        assertFalse(Files.exists(directory.resolve("users")));
         Command.Result result = run(BITNAMI_SASL, "KAFKA_CLIENT_PASSWORDS=secret");
         assertTrue(result.ok().contains("user_controller_user=\"bitnami\""), result::toString);
         assertTrue(result.err().contains("KAFKA_CONTROLLER_PASSWORD is not set"), result::toString);
@@ -208,20 +208,20 @@ final class ImageSecurityTest {
 
     @Test
     void plaintextCanBeForbidden() {
-        refused("ALLOW_PLAINTEXT_LISTENER", "ALLOW_PLAINTEXT_LISTENER=no");
+        assertRejected("ALLOW_PLAINTEXT_LISTENER", "ALLOW_PLAINTEXT_LISTENER=no");
     }
 
     private Path write(String name, String text) throws IOException {
-        Files.createDirectories(folder.resolve("certs"));
-        return Files.writeString(folder.resolve(name), text);
+        Files.createDirectories(directory.resolve("certs"));
+        return Files.writeString(directory.resolve(name), text);
     }
 
     /** Each argument has one variable per line. */
     private Command.Result run(String... variables) {
         var line = new ArrayList<>(List.of("-i", "HOSTNAME=kafka-2", "PATH=" + System.getenv("PATH")));
-        line.add("ODRADEK_SECRETS_DIR=" + folder);
-        line.add("KAFKA_MOUNTED_CONF_DIR=" + folder);
-        line.add("ODRADEK_USERS_FILE=" + folder.resolve("users"));
+        line.add("ODRADEK_SECRETS_DIR=" + directory);
+        line.add("KAFKA_MOUNTED_CONF_DIR=" + directory);
+        line.add("ODRADEK_USERS_FILE=" + directory.resolve("users"));
         line.addAll(List.of(String.join("\n", variables).split("\n")));
         line.add("../deploy/docker/settings.sh");
         return Command.of("env", line.toArray(String[]::new)).run();
@@ -233,7 +233,7 @@ final class ImageSecurityTest {
         return settings;
     }
 
-    private void refused(String message, String... variables) {
+    private void assertRejected(String message, String... variables) {
         Command.Result result = run(variables);
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.err().contains(message), result::toString);

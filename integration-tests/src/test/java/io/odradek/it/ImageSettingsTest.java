@@ -49,23 +49,23 @@ final class ImageSettingsTest {
     Stream<DynamicTest> scenarios() throws IOException {
         return Arrays.stream(Files.readString(SCENARIOS).split("\n== "))
                 .skip(1)
-                .map(text -> dynamicTest(text.lines().findFirst().orElseThrow(), () -> play(text)));
+                .map(text -> dynamicTest(text.lines().findFirst().orElseThrow(), () -> runScenario(text)));
     }
 
-    private static void play(String scenario) {
+    private static void runScenario(String scenario) {
         List<String> lines =
                 scenario.lines().skip(1).filter(line -> !line.isEmpty()).toList();
         int middle = lines.indexOf("--");
-        var said = run(lines.subList(0, middle));
+        var result = run(lines.subList(0, middle));
         String expected = lines.stream()
                 .skip(middle + 1)
                 .filter(line -> !line.startsWith("! "))
                 .collect(Collectors.joining("\n", "", "\n"));
-        assertEquals(expected, said.ok());
-        List<String> remarks =
+        assertEquals(expected, result.ok());
+        List<String> notices =
                 lines.stream().filter(line -> line.startsWith("! ")).toList();
-        assertEquals(remarks.size(), said.err().lines().count(), said::err);
-        remarks.forEach(r -> assertTrue(said.err().contains(r.substring(2)), said::err));
+        assertEquals(notices.size(), result.err().lines().count(), result::err);
+        notices.forEach(r -> assertTrue(result.err().contains(r.substring(2)), result::err));
     }
 
     @Test
@@ -82,15 +82,15 @@ final class ImageSettingsTest {
                 "Größe €5 \uD83D\uDE80",
                 "*");
         for (String value : values) {
-            var said = run(List.of("KAFKA_SOME_KEY=" + value));
-            assertEquals(value, properties(said.ok()).get("some.key"), said::toString);
-            assertEquals("1", properties(said.ok()).get("node.id"), said::toString);
+            var result = run(List.of("KAFKA_SOME_KEY=" + value));
+            assertEquals(value, properties(result.ok()).get("some.key"), result::toString);
+            assertEquals("1", properties(result.ok()).get("node.id"), result::toString);
         }
     }
 
     @Test
-    void theEnvironmentWinsOverAMountedFileUnlessThatCountsAlone(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("server.properties");
+    void environmentOverridesAMountedFileUnlessOnlyTheFileApplies(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("server.properties");
         String mounted = """
                 # broker.id=9
                 broker.id = 5

@@ -28,7 +28,7 @@ final class InstalledAnywhereIT {
     private static final String ID = "[A-Za-z0-9_-]{22}\n";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path home = Path.of("");
 
@@ -36,7 +36,7 @@ final class InstalledAnywhereIT {
     @BeforeEach
     void install() throws IOException {
         Path built = Distribution.underTest().home();
-        home = folder.resolve("my programs/odradek");
+        home = directory.resolve("my programs/odradek");
         for (String part : List.of("bin", "config")) {
             Files.createDirectories(home.resolve(part));
             try (Stream<Path> files = Files.list(built.resolve(part))) {
@@ -54,26 +54,26 @@ final class InstalledAnywhereIT {
     }
 
     @Test
-    void linksLeadToIt() throws IOException {
-        Path script = Files.createSymbolicLink(folder.resolve("storage"), home.resolve("bin/kafka-storage.sh"));
+    void scriptsRunThroughSymbolicLinks() throws IOException {
+        Path script = Files.createSymbolicLink(directory.resolve("storage"), home.resolve("bin/kafka-storage.sh"));
         assertRuns(Command.of(script.toString(), "random-uuid"));
-        Path bin = Files.createSymbolicLink(folder.resolve("kafka-bin"), home.resolve("bin"));
+        Path bin = Files.createSymbolicLink(directory.resolve("kafka-bin"), home.resolve("bin"));
         assertRuns(Command.of(bin.resolve("kafka-storage.sh").toString(), "random-uuid"));
-        Path whole = Files.createSymbolicLink(folder.resolve("kafka"), home);
-        assertRuns(Command.of(whole.resolve("bin/kafka-storage.sh").toString(), "random-uuid"));
+        Path homeLink = Files.createSymbolicLink(directory.resolve("kafka"), home);
+        assertRuns(Command.of(homeLink.resolve("bin/kafka-storage.sh").toString(), "random-uuid"));
     }
 
     /** With it, cd may go elsewhere, and says where. */
     @Test
-    void aSearchPathForFoldersDoesNotLeadAstray() throws IOException {
-        Path elsewhere = folder.resolve("elsewhere");
+    void cdpathDoesNotAffectTheScripts() throws IOException {
+        Path elsewhere = directory.resolve("elsewhere");
         Files.createDirectories(elsewhere.resolve("bin"));
         assertRuns(Command.of("bash", "-c", "cd \"$1\" && bin/kafka-storage.sh random-uuid", "-", home.toString())
                 .environment(Map.of("CDPATH", elsewhere.toString())));
     }
 
     @Test
-    void aNodeRunsFromItAndLogsAsItsFolderSays() throws IOException {
+    void nodeUsesTheLogConfigurationOfItsInstallation() throws IOException {
         Files.writeString(home.resolve("config/log4j2.yaml"), """
                 Configuration:
                   Appenders:
@@ -89,9 +89,9 @@ final class InstalledAnywhereIT {
 
     /** As where root unpacked it and somebody else runs it. */
     @Test
-    void aNodeKeepsItsLogElsewhereWhereTheDistributionCannotBeWritten() throws IOException {
+    void nodeLogsElsewhereIfTheDistributionIsNotWritable() throws IOException {
         Files.writeString(home.resolve("logs"), "no folder");
-        Path state = folder.resolve("state");
+        Path state = directory.resolve("state");
         Command.Result result = Command.of(
                         home.resolve("bin/kafka-server-start.sh").toString(),
                         home.resolve("config/server.properties").toString(),

@@ -13,7 +13,7 @@ import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
 import io.odradek.it.disk.FailingDisk;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class JbodIT {
     private static final String TOPIC = "spread";
     private static final int PARTITIONS = 12;
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long GAP_LIMIT_MS = 3_000;
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("jbod", 3)
@@ -80,7 +80,7 @@ final class JbodIT {
     @BeforeEach
     void createTopic() throws Exception {
         cluster.createTopic(TOPIC, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-        cluster.awaitInSync(TOPIC, 3, SOON);
+        cluster.awaitInSync(TOPIC, 3, TIMEOUT);
     }
 
     @AfterEach
@@ -89,47 +89,47 @@ final class JbodIT {
     }
 
     @Test
-    void onlyTheReplicasOfAFailedDirectoryAreOutOfServiceUntilItWorksAgain() throws Exception {
-        List<Answers> answers;
+    void onlyReplicasInAFailedDirectoryGoOfflineUntilItIsRepaired() throws Exception {
+        List<ProduceResults> results;
         long failedAt;
         long movedAt;
         try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 100, 200)) {
-            Await.until("a thousand records", SOON, () -> producer.acknowledged() > 1_000);
+            Await.until("a thousand records", TIMEOUT, () -> producer.acknowledged() > 1_000);
             NodeProcess victim = victim();
-            Path more = more(victim);
-            Set<Integer> hit = partitionsIn(victim, more);
-            assertEquals(PARTITIONS / 2, hit.size(), "new partitions go where there are fewest");
+            Path more = secondLogDir(victim);
+            Set<Integer> affected = partitionsIn(victim, more);
+            assertEquals(PARTITIONS / 2, affected.size(), "new partitions go where there are fewest");
 
             failedAt = System.nanoTime();
-            Files.createFile(FailingDisk.mark(more));
-            Await.until("others to lead what is in it", SOON, () -> isOut(victim, hit));
+            Files.createFile(FailingDisk.markerFile(more));
+            Await.until("others to lead what is in it", TIMEOUT, () -> isOutOfIsr(victim, affected));
             movedAt = System.nanoTime();
             long before = producer.acknowledged();
-            Await.until("more records", SOON, () -> producer.acknowledged() > before + 500);
+            Await.until("more records", TIMEOUT, () -> producer.acknowledged() > before + 500);
             assertTrue(victim.alive(), "the process goes on");
             assertTrue(
-                    cluster.partitions(TOPIC).stream().anyMatch(p -> leader(p) == victim.id() && isWhole(p)),
+                    cluster.partitions(TOPIC).stream().anyMatch(p -> leader(p) == victim.id() && hasFullIsr(p)),
                     "it goes on leading what is in its other directory");
             LogDirDescription offline = describe(victim, more);
             assertInstanceOf(KafkaStorageException.class, offline.error());
             assertNull(describe(victim, victim.config().dataDir()).error());
 
             restart(victim);
-            Await.until("the rest back in sync", SOON, () -> restIsWhole(hit));
-            assertTrue(isOut(victim, hit), "what is offline comes nowhere else");
-            assertTrue(copiesOf(hit, victim.config().dataDir()).isEmpty());
+            Await.until("the rest back in sync", TIMEOUT, () -> othersHaveFullIsr(affected));
+            assertTrue(isOutOfIsr(victim, affected), "what is offline comes nowhere else");
+            assertTrue(copiesOf(affected, victim.config().dataDir()).isEmpty());
             assertInstanceOf(KafkaStorageException.class, describe(victim, more).error());
 
-            Files.delete(FailingDisk.mark(more));
+            Files.delete(FailingDisk.markerFile(more));
             restart(victim);
-            cluster.awaitInSync(TOPIC, 3, SOON);
-            assertEquals(hit, partitionsIn(victim, more));
+            cluster.awaitInSync(TOPIC, 3, TIMEOUT);
+            assertEquals(affected, partitionsIn(victim, more));
             long healed = producer.acknowledged();
-            Await.until("records to all", SOON, () -> producer.acknowledged() > healed + 500);
-            answers = producer.finish();
+            Await.until("records to all", TIMEOUT, () -> producer.acknowledged() > healed + 500);
+            results = producer.finish();
         }
-        Verdict verdict = Verdict.of(answers, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
-        long gapMs = answers.stream()
+        Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
+        long gapMs = results.stream()
                         .mapToLong(a -> a.longestGapNanos(failedAt, movedAt + 1_000_000_000L))
                         .max()
                         .orElse(0)
@@ -143,58 +143,58 @@ final class JbodIT {
 
     @Test
     void replicasUnderLoadMoveToAnotherDirectoryAndSurviveAKill() throws Exception {
-        List<Answers> answers;
+        List<ProduceResults> results;
         NodeProcess node = cluster.node(1);
         Path data = node.config().dataDir();
         try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 100, 200)) {
-            Await.until("a thousand records", SOON, () -> producer.acknowledged() > 1_000);
+            Await.until("a thousand records", TIMEOUT, () -> producer.acknowledged() > 1_000);
             Set<Integer> all = partitionsIn(node, data);
-            Set<Integer> moved = partitionsIn(node, more(node));
+            Set<Integer> moved = partitionsIn(node, secondLogDir(node));
             all.addAll(moved);
             assertInstanceOf(LogDirNotFoundException.class, move(node, moved, Path.of("/none")));
             assertNull(move(node, moved, data));
             Await.until(
                     "the replicas in the other directory",
-                    SOON,
+                    TIMEOUT,
                     () -> partitionsIn(node, data).equals(all)
-                            && partitionsIn(node, more(node)).isEmpty());
-            assertTrue(copiesOf(moved, more(node)).isEmpty());
-            Map<TopicPartition, Long> ends = ends();
-            Await.until("every partition to go on", SOON, () -> haveGrown(ends));
-            cluster.awaitInSync(TOPIC, 3, SOON);
+                            && partitionsIn(node, secondLogDir(node)).isEmpty());
+            assertTrue(copiesOf(moved, secondLogDir(node)).isEmpty());
+            Map<TopicPartition, Long> ends = endOffsets();
+            Await.until("every partition to go on", TIMEOUT, () -> haveGrown(ends));
+            cluster.awaitInSync(TOPIC, 3, TIMEOUT);
             node.kill();
             Await.until(
                     "its death to be known",
-                    SOON,
-                    () -> cluster.partitions(TOPIC).stream().noneMatch(JbodIT::isWhole));
+                    TIMEOUT,
+                    () -> cluster.partitions(TOPIC).stream().noneMatch(JbodIT::hasFullIsr));
             node.start();
             cluster.awaitWhole();
-            cluster.awaitInSync(TOPIC, 3, SOON);
+            cluster.awaitInSync(TOPIC, 3, TIMEOUT);
             assertEquals(all, partitionsIn(node, data));
-            moveByCommand(node, moved, more(node));
-            assertEquals(moved, partitionsIn(node, more(node)));
+            moveByCommand(node, moved, secondLogDir(node));
+            assertEquals(moved, partitionsIn(node, secondLogDir(node)));
             long before = producer.acknowledged();
-            Await.until("more records", SOON, () -> producer.acknowledged() > before + 500);
-            answers = producer.finish();
+            Await.until("more records", TIMEOUT, () -> producer.acknowledged() > before + 500);
+            results = producer.finish();
         }
-        Verdict verdict = Verdict.of(answers, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
+        Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
         System.out.println("JbodIT: replicas moved; " + verdict);
         assertTrue(verdict.clean(), verdict::toString);
     }
 
     @Test
-    void newReplicasPassCordonedDirectoriesBy() throws Exception {
+    void newReplicasAvoidCordonedDirectories() throws Exception {
         NodeProcess node = cluster.node(1);
-        cordon(more(node).toString());
-        Await.until("new replicas to be in the other directory only", SOON, () -> {
+        cordon(secondLogDir(node).toString());
+        Await.until("new replicas to be in the other directory only", TIMEOUT, () -> {
             String topic = "beside-" + System.nanoTime();
             cluster.createTopic(topic, 2, 3, Map.of());
-            cluster.awaitInSync(topic, 3, SOON);
-            return !Files.exists(more(node).resolve(topic + "-0"))
-                    && !Files.exists(more(node).resolve(topic + "-1"));
+            cluster.awaitInSync(topic, 3, TIMEOUT);
+            return !Files.exists(secondLogDir(node).resolve(topic + "-0"))
+                    && !Files.exists(secondLogDir(node).resolve(topic + "-1"));
         });
         cordon("*");
-        Await.until("new replicas to be on the other brokers only", SOON, () -> {
+        Await.until("new replicas to be on the other brokers only", TIMEOUT, () -> {
             String topic = "elsewhere-" + System.nanoTime();
             cluster.createTopic(topic, 3, 2, Map.of());
             return cluster.partitions(topic).stream()
@@ -221,7 +221,7 @@ final class JbodIT {
                 .map(p -> entry(p, node, to))
                 .collect(Collectors.joining(","));
         Path plan = Files.writeString(files.resolve("plan.json"), "{\"version\":1,\"partitions\":[" + entries + "]}");
-        String begun = tools.command(
+        String output = tools.command(
                         "kafka-reassign-partitions.sh",
                         "--execute",
                         "--reassignment-json-file",
@@ -231,10 +231,10 @@ final class JbodIT {
                 .run()
                 .ok();
         assertEquals("50000000", moveThrottle(node));
-        assertTrue(begun.contains("Successfully started log directory moves for: "), begun);
+        assertTrue(output.contains("Successfully started log directory moves for: "), output);
         Await.until(
                 "the command to say that all are there",
-                SOON,
+                TIMEOUT,
                 () -> reassign("--verify", plan)
                                 .lines()
                                 .filter(l -> l.endsWith(" completed successfully."))
@@ -278,18 +278,18 @@ final class JbodIT {
                 .ok();
     }
 
-    private Map<TopicPartition, Long> ends() throws Exception {
-        Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
+    private Map<TopicPartition, Long> endOffsets() throws Exception {
+        Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         for (int p = 0; p < PARTITIONS; p++) {
-            asked.put(new TopicPartition(TOPIC, p), OffsetSpec.latest());
+            request.put(new TopicPartition(TOPIC, p), OffsetSpec.latest());
         }
         Map<TopicPartition, Long> ends = new HashMap<>();
-        cluster.admin().listOffsets(asked).all().get().forEach((at, result) -> ends.put(at, result.offset()));
+        cluster.admin().listOffsets(request).all().get().forEach((at, result) -> ends.put(at, result.offset()));
         return ends;
     }
 
     private boolean haveGrown(Map<TopicPartition, Long> before) throws Exception {
-        return ends().entrySet().stream().allMatch(end -> end.getValue() > before.getOrDefault(end.getKey(), 0L) + 50);
+        return endOffsets().entrySet().stream().allMatch(end -> end.getValue() > before.getOrDefault(end.getKey(), 0L) + 50);
     }
 
     private @Nullable Throwable move(NodeProcess node, Set<Integer> partitions, Path to) throws InterruptedException {
@@ -309,7 +309,7 @@ final class JbodIT {
     private NodeProcess victim() throws Exception {
         int controller = cluster.activeController().id();
         for (NodeProcess node : cluster.brokers()) {
-            Set<Integer> more = partitionsIn(node, more(node));
+            Set<Integer> more = partitionsIn(node, secondLogDir(node));
             Map<Integer, Integer> leaders = cluster.leaders(TOPIC);
             boolean leadsThere = more.stream().anyMatch(p -> leaders.getOrDefault(p, -1) == node.id());
             boolean leadsElsewhere =
@@ -321,7 +321,7 @@ final class JbodIT {
         throw new AssertionError("nobody leads partitions in both directories");
     }
 
-    private static Path more(NodeProcess node) {
+    private static Path secondLogDir(NodeProcess node) {
         return node.config().dir().resolve("more");
     }
 
@@ -359,26 +359,26 @@ final class JbodIT {
         return partition.leader() == null ? -1 : partition.leader().id();
     }
 
-    private static boolean isWhole(TopicPartitionInfo partition) {
+    private static boolean hasFullIsr(TopicPartitionInfo partition) {
         return partition.isr().size() == 3;
     }
 
-    private boolean isOut(NodeProcess victim, Set<Integer> hit) {
+    private boolean isOutOfIsr(NodeProcess victim, Set<Integer> affected) {
         return cluster.partitions(TOPIC).stream()
-                .filter(p -> hit.contains(p.partition()))
+                .filter(p -> affected.contains(p.partition()))
                 .allMatch(p -> leader(p) >= 0
                         && leader(p) != victim.id()
                         && p.isr().stream().noneMatch(n -> n.id() == victim.id()));
     }
 
-    private boolean restIsWhole(Set<Integer> hit) {
+    private boolean othersHaveFullIsr(Set<Integer> affected) {
         return cluster.partitions(TOPIC).stream()
-                .filter(p -> !hit.contains(p.partition()))
-                .allMatch(JbodIT::isWhole);
+                .filter(p -> !affected.contains(p.partition()))
+                .allMatch(JbodIT::hasFullIsr);
     }
 
     private static void restart(NodeProcess node) {
-        node.stop(SOON);
+        node.stop(TIMEOUT);
         assertFalse(node.alive());
         node.start();
     }

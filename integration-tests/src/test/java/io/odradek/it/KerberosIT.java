@@ -46,7 +46,7 @@ final class KerberosIT {
     private static final Duration HOUR = Duration.ofHours(1);
 
     /** The listener's ports, but for their last digit, which is the node's id. */
-    private final int ports = Ports.freeTen();
+    private final int portPrefix = Ports.freeTen();
 
     private Kdc kdc;
     private ProcessCluster cluster;
@@ -73,8 +73,8 @@ final class KerberosIT {
                 .with(
                         "listeners",
                         "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},KRB://127.0.0.1:%d{node}"
-                                .formatted(ports))
-                .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},KRB://localhost:%d{node}".formatted(ports))
+                                .formatted(portPrefix))
+                .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},KRB://localhost:%d{node}".formatted(portPrefix))
                 .with(
                         "listener.security.protocol.map",
                         "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT,KRB:SASL_PLAINTEXT")
@@ -116,7 +116,7 @@ final class KerberosIT {
     }
 
     private String bootstrap() {
-        return "localhost:%d1".formatted(ports);
+        return "localhost:%d1".formatted(portPrefix);
     }
 
     private Map<String, Object> client(String principal, Path keytab) {
@@ -174,7 +174,7 @@ final class KerberosIT {
     }
 
     @Test
-    void aPrincipalWithoutARuleIsRefusedAndAudited() {
+    void principalWithoutARuleIsRejectedAndAudited() {
         assertInstanceOf(SaslAuthenticationException.class, failureOf("mallory"));
         var _ = cluster.node(1).awaitLog("Failed login: principal=\"User:mallory@ODRADEK.TEST\" address=127.0.0.1");
     }

@@ -7,7 +7,7 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.Outage;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
@@ -39,11 +39,11 @@ final class LeaderKillIT {
     private static final String TOPIC = "spool";
     private static final int PARTITIONS = 9;
     private static final int ROUNDS_PER_SECOND = 200;
-    private static final Duration WRITING = Duration.ofSeconds(42);
+    private static final Duration WRITE_DURATION = Duration.ofSeconds(42);
     private static final List<Duration> KILLS =
             List.of(Duration.ofSeconds(4), Duration.ofSeconds(16), Duration.ofSeconds(28));
-    private static final Duration DOWN = Duration.ofSeconds(4);
-    private static final Duration REJOIN = Duration.ofSeconds(30);
+    private static final Duration DOWNTIME = Duration.ofSeconds(4);
+    private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
     private static final long GAP_LIMIT_MS = 2_000;
 
     private ProcessCluster cluster;
@@ -67,35 +67,35 @@ final class LeaderKillIT {
     @Test
     void nothingAcknowledgedIsLostWhenLeadersDie() throws Exception {
         var outages = new ArrayList<Outage>();
-        List<Answers> answers;
+        List<ProduceResults> results;
         try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, ROUNDS_PER_SECOND, 200)) {
             long start = System.nanoTime();
             boolean controllerDied = false;
             for (int i = 0; i < KILLS.size(); i++) {
-                pauseUntil(start + KILLS.get(i).toNanos());
+                sleepUntil(start + KILLS.get(i).toNanos());
                 int controller = cluster.activeController().id();
                 NodeProcess victim = victim(controller, i > 0 && !controllerDied);
                 controllerDied |= victim.id() == controller;
                 outages.add(killAndRestart(victim, controller));
             }
             assertTrue(controllerDied, "the active controller led nothing and was never killed");
-            pauseUntil(start + WRITING.toNanos());
-            answers = producer.finish();
+            sleepUntil(start + WRITE_DURATION.toNanos());
+            results = producer.finish();
         }
-        Verdict afterKills = verdict(answers);
-        report(outages, answers, afterKills);
+        Verdict afterKills = verdict(results);
+        report(outages, results, afterKills);
 
         cluster.killAll();
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
-        cluster.awaitInSync(TOPIC, 3, REJOIN);
-        Verdict afterCrash = verdict(answers);
+        cluster.awaitInSync(TOPIC, 3, REJOIN_TIMEOUT);
+        Verdict afterCrash = verdict(results);
         System.out.println("  after kill -9 of all three at once: " + afterCrash);
 
         assertTrue(afterKills.clean(), afterKills::toString);
         assertTrue(afterCrash.clean(), afterCrash::toString);
         assertTrue(afterKills.acknowledged() > 0, "nothing was acknowledged");
-        outages.forEach(outage -> checkGaps(outage, answers));
+        outages.forEach(outage -> checkGaps(outage, results));
     }
 
     /** The node that leads most, wanted or not wanted to be the active controller. */
@@ -126,42 +126,42 @@ final class LeaderKillIT {
         String role = victim.id() == controller ? ", the active controller" : "";
         long lost = System.nanoTime();
         victim.kill();
-        pauseUntil(lost + DOWN.toNanos());
+        sleepUntil(lost + DOWNTIME.toNanos());
         long back = System.nanoTime();
         victim.start();
-        cluster.awaitInSync(TOPIC, 3, REJOIN);
-        long whole = System.nanoTime();
-        return new Outage("node " + victim.id() + role, led, followed, lost, back, whole);
+        cluster.awaitInSync(TOPIC, 3, REJOIN_TIMEOUT);
+        long inSync = System.nanoTime();
+        return new Outage("node " + victim.id() + role, led, followed, lost, back, inSync);
     }
 
-    private Verdict verdict(List<Answers> answers) {
-        return Verdict.of(answers, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
+    private Verdict verdict(List<ProduceResults> results) {
+        return Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
     }
 
-    private static void report(List<Outage> outages, List<Answers> answers, Verdict verdict) {
+    private static void report(List<Outage> outages, List<ProduceResults> results, Verdict verdict) {
         System.out.printf("""
 
                 LeaderKillIT: %d partitions, replication factor 3, min.insync.replicas 2, acks=all,
                   idempotent producer with the client's defaults, %d records/s for %d s
                   longest gap between acknowledgements, in ms:
                   kill -9 of                        led / followed, node lost    led / followed, node back
-                """, PARTITIONS, PARTITIONS * ROUNDS_PER_SECOND, WRITING.toSeconds());
+                """, PARTITIONS, PARTITIONS * ROUNDS_PER_SECOND, WRITE_DURATION.toSeconds());
         for (Outage o : outages) {
             System.out.printf(
                     "  %-34s %9d / %-9d %16d / %-9d  led %s%n",
                     o.what(),
-                    o.lossGapMs(answers, o.led()),
-                    o.lossGapMs(answers, o.followed()),
-                    o.returnGapMs(answers, o.led()),
-                    o.returnGapMs(answers, o.followed()),
+                    o.lossGapMs(results, o.led()),
+                    o.lossGapMs(results, o.followed()),
+                    o.returnGapMs(results, o.led()),
+                    o.returnGapMs(results, o.followed()),
                     o.led());
         }
         System.out.println("  " + verdict);
     }
 
-    private static void checkGaps(Outage outage, List<Answers> answers) {
+    private static void checkGaps(Outage outage, List<ProduceResults> results) {
         for (Set<Integer> partitions : List.of(outage.led(), outage.followed())) {
-            long gap = Math.max(outage.lossGapMs(answers, partitions), outage.returnGapMs(answers, partitions));
+            long gap = Math.max(outage.lossGapMs(results, partitions), outage.returnGapMs(results, partitions));
             assertTrue(
                     gap < GAP_LIMIT_MS,
                     () -> "after kill -9 of %s, partitions %s were silent for %d ms (limit %d)"
@@ -169,7 +169,7 @@ final class LeaderKillIT {
         }
     }
 
-    private static void pauseUntil(long nanos) {
+    private static void sleepUntil(long nanos) {
         Await.value(
                 "the clock",
                 Duration.ofMinutes(5),

@@ -22,8 +22,8 @@ final class LineReader implements AutoCloseable {
     }
 
     /** All that was read when there were at least {@code count}. */
-    List<String> await(int count, Duration patience) {
-        Await.until(count + " lines", patience, () -> {
+    List<String> await(int count, Duration timeout) {
+        Await.until(count + " lines", timeout, () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
             return read.size() >= count;
         });

@@ -27,15 +27,15 @@ final class LogConfigurationIT {
     private static final String OPTIONS = "KAFKA_LOG4J_OPTS";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static ClusterSpec logging(String name, String options) {
         return ClusterSpec.combined(name, 1).withEnvironment(OPTIONS, options);
     }
 
     @Test
-    void filesOfLog4j1CountForNodesAndCommands() throws IOException {
-        Path file = Files.writeString(folder.resolve("log4j.properties"), """
+    void log4j1FilesApplyToNodesAndCommands() throws IOException {
+        Path file = Files.writeString(directory.resolve("log4j.properties"), """
                         log4j.rootLogger=INFO, stdout
                         log4j.appender.stdout=org.apache.log4j.ConsoleAppender
                         log4j.appender.stdout.layout=org.apache.log4j.PatternLayout
@@ -44,7 +44,7 @@ final class LogConfigurationIT {
         String options = "-Dlog4j.configuration=file:" + file;
         try (var cluster = ProcessCluster.start(logging("log4j-1", options))) {
             cluster.node(1).awaitLog("as of old: Node 1 runs");
-            String said = Command.script(
+            String output = Command.script(
                             cluster.distribution(),
                             "kafka-topics.sh",
                             "--bootstrap-server",
@@ -53,19 +53,19 @@ final class LogConfigurationIT {
                     .environment(Map.of(OPTIONS, options))
                     .run()
                     .ok();
-            assertTrue(said.contains("as of old: AdminClientConfig values"), said);
+            assertTrue(output.contains("as of old: AdminClientConfig values"), output);
         }
     }
 
     @Test
-    void aBrokenOneIsOneSentenceAndNoLossOfTheLog() throws IOException {
-        Path file = Files.writeString(folder.resolve("log4j2.yaml"), "Configuration: [\n");
+    void brokenFileIsReportedInOneLineAndLoggingContinues() throws IOException {
+        Path file = Files.writeString(directory.resolve("log4j2.yaml"), "Configuration: [\n");
         String options = "-Dlog4j2.formatMsgNoLookups=true -Dlog4j2.configurationFile=" + file;
         try (var cluster = ProcessCluster.start(logging("log4j-broken", options))) {
             String log = cluster.node(1).awaitLog("INFO Node 1 runs");
-            List<String> told =
+            List<String> mentions =
                     log.lines().filter(line -> line.contains(file.toString())).toList();
-            assertEquals(1, told.size(), log);
+            assertEquals(1, mentions.size(), log);
             assertFalse(log.contains("Exception"), log);
             Path own = cluster.node(1).config().dir().resolve("logs/server.log");
             Await.until(
@@ -77,7 +77,7 @@ final class LogConfigurationIT {
 
     /** What people added in December 2021 names no configuration. */
     @Test
-    void otherOptionsOfLog4jLeaveTheNodeItsLog() throws IOException {
+    void otherLog4jOptionsKeepTheDefaultConfiguration() throws IOException {
         try (var cluster = ProcessCluster.start(logging("log4j-option", "-Dlog4j2.formatMsgNoLookups=true"))) {
             cluster.node(1).awaitLog("INFO Node 1 runs");
         }
@@ -85,8 +85,8 @@ final class LogConfigurationIT {
 
     /** The image's entrypoint, with a script in the node's place that tells what it was given. */
     @Test
-    void theImageFindsWhatIsMounted() throws IOException {
-        Path image = Files.createDirectories(folder.resolve("image"));
+    void imageFindsAMountedLogConfiguration() throws IOException {
+        Path image = Files.createDirectories(directory.resolve("image"));
         Files.createDirectories(image.resolve("docker"));
         try (Stream<Path> scripts = Files.list(Path.of("../deploy/docker"))) {
             for (Path script : scripts.toList()) {
@@ -101,7 +101,7 @@ final class LogConfigurationIT {
             Files.writeString(bin.resolve(script), "#!/bin/sh\necho \"$KAFKA_LOG4J_OPTS\"\n");
             assertTrue(bin.resolve(script).toFile().setExecutable(true));
         }
-        Path mounted = Files.createDirectories(folder.resolve("mounted"));
+        Path mounted = Files.createDirectories(directory.resolve("mounted"));
         Path file = Files.writeString(mounted.resolve("log4j2.yaml"), "");
         String other = "-Dlog4j2.formatMsgNoLookups=true";
         assertTrue(start(image, mounted, other).endsWith(other + " -Dlog4j2.configurationFile=" + file + "\n"));

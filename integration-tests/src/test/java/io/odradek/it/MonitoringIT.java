@@ -43,11 +43,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @SideBySide
 final class MonitoringIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final int port = Ports.free();
 
-    private ClusterSpec watched(String name, int nodes) {
+    private ClusterSpec withMetrics(String name, int nodes) {
         return ClusterSpec.combined(name, nodes).with("metrics.listener", "127.0.0.{node}:" + port);
     }
 
@@ -56,18 +56,18 @@ final class MonitoringIT {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.%d:%d%s".formatted(node, port, path)))
                 .build();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            Await.until("%s at %s of node %d".formatted(expected, path, node), PATIENCE, () -> {
-                var answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+            Await.until("%s at %s of node %d".formatted(expected, path, node), TIMEOUT, () -> {
+                var response = client.send(request, HttpResponse.BodyHandlers.ofString());
                 return Pattern.compile(expected)
-                        .matcher(answer.statusCode() + " " + answer.body())
+                        .matcher(response.statusCode() + " " + response.body())
                         .find();
             });
         }
     }
 
     @Test
-    void aNodeSaysWhenTheOthersNeedIt() throws Exception {
-        try (var cluster = ProcessCluster.start(watched("health", 3))) {
+    void healthEndpointsReportWhenANodeIsUnsafeToStop() throws Exception {
+        try (var cluster = ProcessCluster.start(withMetrics("health", 3))) {
             cluster.createTopic("wool", 3, 3, Map.of("min.insync.replicas", "2"));
             await(1, "/health/caught-up", "^200 caught up");
             await(1, "/health/safe-to-stop", "^200 safe to stop");
@@ -92,9 +92,9 @@ final class MonitoringIT {
 
     @Test
     @SuppressWarnings("BanJNDI") // The port is that of this test's own node.
-    void aProducerIsSeenByItsOwnMetricsAndInApachesMBeans() throws Exception {
+    void producerAppearsInClientMetricsAndInApacheMBeans() throws Exception {
         int jmx = Ports.free();
-        var spec = watched("mbeans", 1)
+        var spec = withMetrics("mbeans", 1)
                 .with("offsets.topic.num.partitions", "1")
                 .with("offsets.topic.replication.factor", "1")
                 .withEnvironment("JMX_PORT", String.valueOf(jmx))
@@ -147,7 +147,7 @@ final class MonitoringIT {
                         "Value",
                         0);
                 Await.until(
-                        "logs to be measured", PATIENCE, () -> !missing(beans).contains("Size"));
+                        "logs to be measured", TIMEOUT, () -> !missing(beans).contains("Size"));
                 await(beans, "kafka.server:type=raft-metrics", "current-leader", 1);
                 assertEquals(List.of(), missing(beans));
             }
@@ -177,7 +177,7 @@ final class MonitoringIT {
     private static void await(MBeanServerConnection beans, String name, String attribute, Object value) {
         Await.until(
                 name + " to be " + value,
-                PATIENCE,
+                TIMEOUT,
                 () -> value.equals(beans.getAttribute(new ObjectName(name), attribute)));
     }
 

@@ -12,7 +12,7 @@ import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
@@ -48,10 +48,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 final class NodeLossIT {
-    private static final Duration REJOIN = Duration.ofSeconds(30);
+    private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
 
     /** Long before its session of 9 s ends: most others are heard. */
-    private static final Duration REPLACED = Duration.ofSeconds(7);
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(7);
 
     /** SIGTERM's status of a JVM that ran its shutdown hooks: 128 + 15. */
     private static final int TERMINATED = 143;
@@ -59,7 +59,7 @@ final class NodeLossIT {
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("node-loss", 3));
 
     @BeforeEach
-    void everyNodeRuns() {
+    void startStoppedNodes() {
         cluster.nodes().stream().filter(n -> !n.alive()).forEach(NodeProcess::start);
         cluster.awaitWhole();
     }
@@ -70,7 +70,7 @@ final class NodeLossIT {
     }
 
     @Test
-    void cleanStopMovesLeadershipBeforeTheProcessEnds() throws Exception {
+    void controlledShutdownMovesLeadershipBeforeTheProcessExits() throws Exception {
         cluster.createTopic("clean", 3, 3, Map.of("min.insync.replicas", "2"));
         try (var producer = new SteadyProducer(cluster.client(Map.of()), "clean", 3, 200, 100)) {
             awaitProgress(producer);
@@ -83,12 +83,12 @@ final class NodeLossIT {
                     cluster.leaders("clean").values().stream().noneMatch(l -> l == leader.id()),
                     "a stopped node is still called a leader");
             awaitProgress(producer);
-            List<Answers> answers = producer.finish();
-            long gapMs = longestGapMs(answers, stopped, gone);
+            List<ProduceResults> results = producer.finish();
+            long gapMs = longestGapMs(results, stopped, gone);
             System.out.printf(
                     "clean stop of a leader took %d ms; longest gap between acknowledgements %d ms%n",
                     (gone - stopped) / 1_000_000, gapMs);
-            assertKept("clean", answers);
+            assertNoLoss("clean", results);
             if (Distribution.underTest().isOdradek()) {
                 assertTrue(gapMs < 1_000, "leadership did not move before the node ended");
             }
@@ -103,7 +103,7 @@ final class NodeLossIT {
 
     /** Who minds the brokers is silent as well, and they have to find another. */
     @Test
-    void soIsOneThatIsTheActiveController() throws Exception {
+    void frozenLeaderThatIsTheActiveControllerIsReplaced() throws Exception {
         NodeProcess controller = cluster.activeController();
         freeze("frozen-controller", node -> node.id() == controller.id());
     }
@@ -130,26 +130,26 @@ final class NodeLossIT {
             try (var awake = new RawConnection(other.config().kafkaPort())) {
                 Await.until(
                         "another node leads",
-                        REPLACED,
+                        FAILOVER_TIMEOUT,
                         () -> !leaders(awake, topic).contains(leader.id()));
                 replacedMs = (System.nanoTime() - frozen) / 1_000_000;
                 awaitProgress(producer);
             } finally {
                 leader.resume();
             }
-            cluster.awaitInSync(topic, 3, REJOIN);
+            cluster.awaitInSync(topic, 3, REJOIN_TIMEOUT);
             awaitProgress(producer);
-            List<Answers> answers = producer.finish();
+            List<ProduceResults> results = producer.finish();
             System.out.printf("frozen leader replaced after %d ms%n", replacedMs);
-            assertKept(topic, answers);
+            assertNoLoss(topic, results);
         }
     }
 
     private static Set<Integer> leaders(RawConnection node, String topic) {
         try {
-            var asked = new MetadataRequestData.MetadataRequestTopic().setName(topic);
+            var requested = new MetadataRequestData.MetadataRequestTopic().setName(topic);
             return node
-                    .call((short) 12, new MetadataRequestData().setTopics(List.of(asked)), new MetadataResponseData())
+                    .call((short) 12, new MetadataRequestData().setTopics(List.of(requested)), new MetadataResponseData())
                     .topics()
                     .stream()
                     .flatMap(t -> t.partitions().stream())
@@ -161,7 +161,7 @@ final class NodeLossIT {
     }
 
     @Test
-    void tooFewInSyncRefusesAndRecovers() throws Exception {
+    void tooFewInSyncReplicasRejectWritesUntilRecovery() throws Exception {
         cluster.createTopic("strict", 1, 3, Map.of("min.insync.replicas", "3"));
         NodeProcess leader = cluster.leader(new TopicPartition("strict", 0));
         NodeProcess follower = cluster.brokers().stream()
@@ -172,29 +172,29 @@ final class NodeLossIT {
         // Without retries the first answer is the last; with them a timeout would hide it.
         var settings = Map.of("retries", "0", "enable.idempotence", "false");
         try (var producer = new KafkaProducer<>(cluster.client(settings), bytes, bytes)) {
-            Await.until("the new leader to lead", REJOIN, () -> isTaken(producer, 0));
+            Await.until("the new leader to lead", REJOIN_TIMEOUT, () -> isAccepted(producer, 0));
             follower.kill();
-            cluster.awaitInSync("strict", 2, REJOIN);
+            cluster.awaitInSync("strict", 2, REJOIN_TIMEOUT);
             // The leader may hear of the smaller set a moment later, and then has appended already.
-            int refused = IntStream.range(1, 100)
-                    .filter(i -> isRefusedBeforeAppend(producer, i))
+            int rejected = IntStream.range(1, 100)
+                    .filter(i -> isRejectedBeforeAppend(producer, i))
                     .findFirst()
                     .orElseThrow();
             follower.start();
-            cluster.awaitInSync("strict", 3, REJOIN);
-            Await.until("records to be taken again", REJOIN, () -> isTaken(producer, 101));
+            cluster.awaitInSync("strict", 3, REJOIN_TIMEOUT);
+            Await.until("records to be taken again", REJOIN_TIMEOUT, () -> isAccepted(producer, 101));
 
             var found = new HashSet<Integer>();
             TopicReader.readAll(cluster.client(Map.of()), "strict", 1)
                     .getFirst()
                     .forEach(r -> found.add((int) r.value()[0]));
             assertTrue(found.containsAll(Set.of(0, 101)), found::toString);
-            assertFalse(found.contains(refused), "a refused record is in the log");
+            assertFalse(found.contains(rejected), "a refused record is in the log");
         }
     }
 
     /** Without retries in the client, what a leader that is not ready says is for us to hear. */
-    private static boolean isTaken(KafkaProducer<byte[], byte[]> producer, int i) throws InterruptedException {
+    private static boolean isAccepted(KafkaProducer<byte[], byte[]> producer, int i) throws InterruptedException {
         try {
             producer.send(numbered(i)).get();
             return true;
@@ -204,13 +204,13 @@ final class NodeLossIT {
         }
     }
 
-    private static boolean isRefusedBeforeAppend(KafkaProducer<byte[], byte[]> producer, int i) {
-        var refusal = assertThrows(
+    private static boolean isRejectedBeforeAppend(KafkaProducer<byte[], byte[]> producer, int i) {
+        var error = assertThrows(
                 ExecutionException.class, () -> producer.send(numbered(i)).get());
-        if (refusal.getCause() instanceof NotEnoughReplicasException) {
+        if (error.getCause() instanceof NotEnoughReplicasException) {
             return true;
         }
-        assertInstanceOf(NotEnoughReplicasAfterAppendException.class, refusal.getCause());
+        assertInstanceOf(NotEnoughReplicasAfterAppendException.class, error.getCause());
         return false;
     }
 
@@ -224,17 +224,17 @@ final class NodeLossIT {
                 "2000 more acknowledgements", Duration.ofSeconds(30), () -> producer.acknowledged() >= before + 2_000);
     }
 
-    private static long longestGapMs(List<Answers> answers, long from, long to) {
-        return answers.stream()
+    private static long longestGapMs(List<ProduceResults> results, long from, long to) {
+        return results.stream()
                         .mapToLong(a -> a.longestGapNanos(from, to))
                         .max()
                         .orElse(0)
                 / 1_000_000;
     }
 
-    private void assertKept(String topic, List<Answers> answers) {
-        var read = TopicReader.readAll(cluster.client(Map.of()), topic, answers.size());
-        Verdict verdict = Verdict.of(answers, read);
+    private void assertNoLoss(String topic, List<ProduceResults> results) {
+        var read = TopicReader.readAll(cluster.client(Map.of()), topic, results.size());
+        Verdict verdict = Verdict.of(results, read);
         System.out.println("  " + verdict);
         assertTrue(verdict.clean(), verdict::toString);
     }

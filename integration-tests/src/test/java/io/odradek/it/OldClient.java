@@ -56,18 +56,18 @@ final class OldClient {
         settings.put("max.in.flight.requests.per.connection", "1");
         settings.put("key.serializer", STRINGS + "Serializer");
         settings.put("value.serializer", STRINGS + "Serializer");
-        var unanswered = new ArrayDeque<Future<RecordMetadata>>();
+        var pending = new ArrayDeque<Future<RecordMetadata>>();
         KafkaProducer<String, String> producer = new KafkaProducer<>(settings);
         for (int i = 0; i < count; i++) {
             String key = i % 3 == 0 ? null : "key-" + i;
-            unanswered.add(producer.send(
+            pending.add(producer.send(
                     new ProducerRecord<>(partition.topic(), partition.partition(), key, codec + "-" + i)));
             if (pauseMs > 0) {
                 Thread.sleep(pauseMs);
             }
         }
-        while (!unanswered.isEmpty()) {
-            System.out.println(unanswered.remove().get().offset());
+        while (!pending.isEmpty()) {
+            System.out.println(pending.remove().get().offset());
         }
         producer.close();
     }

@@ -69,7 +69,7 @@ final class OldProtocolsIT {
 
     /** Java's 0.9 consumer asks for a coordinator even to read assigned partitions. */
     @BeforeAll
-    void makeTheTopicOfGroups() throws Exception {
+    void createOffsetsTopic() throws Exception {
         var _ = cluster.admin()
                 .listConsumerGroupOffsets("nobody")
                 .partitionsToOffsetAndMetadata()
@@ -84,7 +84,7 @@ final class OldProtocolsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.8.2.2", "0.9.0.1", "0.10.2.2"})
-    void whatAnOldProducerWritesEveryoneReads(String version) throws Exception {
+    void allConsumersReadWhatAnOldProducerWrites(String version) throws Exception {
         String topic = "written-by-" + version;
         cluster.createTopic(topic, 1, 3, Map.of());
         List<String> written = new ArrayList<>();
@@ -105,7 +105,7 @@ final class OldProtocolsIT {
     }
 
     @Test
-    void whatTheNewestProducerWritesOldConsumersReadFromAnyOffset() throws Exception {
+    void oldConsumersReadTheNewestProducersRecordsFromAnyOffset() throws Exception {
         String topic = "written-by-newest";
         cluster.createTopic(topic, 1, 3, Map.of());
         List<String> written = new ArrayList<>();
@@ -120,8 +120,8 @@ final class OldProtocolsIT {
                     sent.add(producer.send(record));
                     written.add(value);
                 }
-                for (var answer : sent) {
-                    answer.get();
+                for (var future : sent) {
+                    future.get();
                 }
             }
         }
@@ -154,7 +154,7 @@ final class OldProtocolsIT {
         var victim = cluster.leader(new TopicPartition(topic, 0));
         victim.kill();
         try {
-            readWhatWasWritten(topic, codecs, writers);
+            assertAllWrittenRecordsAreRead(topic, codecs, writers);
         } finally {
             victim.start();
         }
@@ -162,7 +162,7 @@ final class OldProtocolsIT {
         cluster.awaitInSync(topic, 3, Duration.ofSeconds(30));
     }
 
-    private void readWhatWasWritten(String topic, List<String> codecs, List<CompletableFuture<List<String>>> writers)
+    private void assertAllWrittenRecordsAreRead(String topic, List<String> codecs, List<CompletableFuture<List<String>>> writers)
             throws Exception {
         for (int p = 0; p < 3; p++) {
             List<String> offsets = writers.get(p).get(60, TimeUnit.SECONDS);
@@ -192,22 +192,22 @@ final class OldProtocolsIT {
                 "0.10 snappy",
                 "0.10 lz4"
             })
-    void kafkaPythonSpeaksLikeItsAge(String versionAndCodec) throws Exception {
+    void kafkaPythonWorksWithOldProtocolVersions(String versionAndCodec) throws Exception {
         DebianClients.requirePython();
-        String[] words = versionAndCodec.split(" ");
-        if (!words[1].equals("none") && !words[1].equals("gzip")) {
+        String[] parts = versionAndCodec.split(" ");
+        if (!parts[1].equals("none") && !parts[1].equals("gzip")) {
             // The lz4 of 0.9 needs xxhash, too; without it the producer never sends.
-            requirePythonCodec(versionAndCodec.equals("0.9 lz4") ? "lz4_encode_old_kafka" : words[1] + "_encode");
+            requirePythonCodec(versionAndCodec.equals("0.9 lz4") ? "lz4_encode_old_kafka" : parts[1] + "_encode");
         }
         String topic = "python-" + versionAndCodec.replace(' ', '-');
         cluster.createTopic(topic, 1, 3, Map.of());
         String out = Command.of(
-                        DebianClients.PYTHON, "-c", PYTHON_ROUND_TRIP, cluster.bootstrap(), topic, words[1], words[0])
+                        DebianClients.PYTHON, "-c", PYTHON_ROUND_TRIP, cluster.bootstrap(), topic, parts[1], parts[0])
                 .run()
                 .ok();
         assertEquals("round trip of 300 records", out.strip());
         assertEquals(
-                IntStream.range(0, COUNT).mapToObj(i -> words[1] + "-" + i).toList(),
+                IntStream.range(0, COUNT).mapToObj(i -> parts[1] + "-" + i).toList(),
                 values(readByNewest(topic, 0, COUNT)));
     }
 

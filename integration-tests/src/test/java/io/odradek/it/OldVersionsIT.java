@@ -60,7 +60,7 @@ final class OldVersionsIT {
     @BeforeAll
     void createTopic() throws Exception {
         cluster.createTopic(TOPIC, 1, 1, Map.of("retention.ms", "123456"));
-        Await.until("it leads", Duration.ofSeconds(10), () -> listed(-1).errorCode() == 0);
+        Await.until("it leads", Duration.ofSeconds(10), () -> listOffsets(-1).errorCode() == 0);
     }
 
     @AfterAll
@@ -68,11 +68,11 @@ final class OldVersionsIT {
         cluster.close();
     }
 
-    private <R extends Response> R ask(Request request, int version, Class<R> type) throws IOException {
-        return ask(request, version, version, type);
+    private <R extends Response> R send(Request request, int version, Class<R> type) throws IOException {
+        return send(request, version, version, type);
     }
 
-    private <R extends Response> R ask(Request request, int version, int answer, Class<R> type) throws IOException {
+    private <R extends Response> R send(Request request, int version, int responseVersion, Class<R> type) throws IOException {
         int port = cluster.node(1).config().kafkaPort();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(10_000);
@@ -93,13 +93,13 @@ final class OldVersionsIT {
             byte[] body = new byte[in.readInt()];
             in.readFully(body);
             WireReader reader = new WireReader(ByteBuffer.wrap(body));
-            var header = Frames.readResponseHeader(reader, request.apiKey(), (short) answer);
+            var header = Frames.readResponseHeader(reader, request.apiKey(), (short) responseVersion);
             assertEquals(7, header.correlationId());
-            return type.cast(Frames.readResponseBody(reader, request.apiKey(), (short) answer));
+            return type.cast(Frames.readResponseBody(reader, request.apiKey(), (short) responseVersion));
         }
     }
 
-    private ListOffsetsResponse.ListOffsetsPartitionResponse listed(long timestamp) throws IOException {
+    private ListOffsetsResponse.ListOffsetsPartitionResponse listOffsets(long timestamp) throws IOException {
         var partition = ListOffsetsRequest.ListOffsetsPartition.builder()
                 .timestamp(timestamp)
                 .maxNumOffsets(1)
@@ -109,7 +109,7 @@ final class OldVersionsIT {
                 .replicaId(-1)
                 .topics(List.of(topic))
                 .build();
-        return ask(request, 0, ListOffsetsResponse.class)
+        return send(request, 0, ListOffsetsResponse.class)
                 .topics()
                 .getFirst()
                 .partitions()
@@ -117,16 +117,16 @@ final class OldVersionsIT {
     }
 
     @Test
-    void listOffsetsListsThem() throws Exception {
-        assertEquals(List.of(0L), listed(-1).oldStyleOffsets());
-        assertEquals(List.of(0L), listed(-2).oldStyleOffsets());
+    void listOffsetsV0ReturnsOffsetLists() throws Exception {
+        assertEquals(List.of(0L), listOffsets(-1).oldStyleOffsets());
+        assertEquals(List.of(0L), listOffsets(-2).oldStyleOffsets());
     }
 
     @Test
     void metadataWithoutTopicsMeansAll() throws Exception {
-        var answer = ask(MetadataRequest.builder().topics(List.of()).build(), 0, MetadataResponse.class);
-        assertEquals(1, answer.brokers().size());
-        assertTrue(answer.topics().stream().anyMatch(t -> TOPIC.equals(t.name())));
+        var response = send(MetadataRequest.builder().topics(List.of()).build(), 0, MetadataResponse.class);
+        assertEquals(1, response.brokers().size());
+        assertTrue(response.topics().stream().anyMatch(t -> TOPIC.equals(t.name())));
     }
 
     @Test
@@ -142,13 +142,13 @@ final class OldVersionsIT {
                     .topics(List.of(topic))
                     .timeoutMs(5_000)
                     .build();
-            var created = ask(request, version, CreateTopicsResponse.class);
+            var created = send(request, version, CreateTopicsResponse.class);
             assertEquals(0, created.topics().getFirst().errorCode());
-            var again = ask(request, version, CreateTopicsResponse.class);
+            var again = send(request, version, CreateTopicsResponse.class);
             assertEquals(
                     ErrorCode.TOPIC_ALREADY_EXISTS.code(),
                     again.topics().getFirst().errorCode());
-            var deleted = ask(
+            var deleted = send(
                     DeleteTopicsRequest.builder()
                             .topicNames(List.of(name))
                             .timeoutMs(5_000)
@@ -166,11 +166,11 @@ final class OldVersionsIT {
                 .resourceName(TOPIC)
                 .configurationKeys(List.of("retention.ms", "segment.bytes"))
                 .build();
-        var answer = ask(
+        var response = send(
                 DescribeConfigsRequest.builder().resources(List.of(resource)).build(),
                 0,
                 DescribeConfigsResponse.class);
-        var configs = answer.results().getFirst().configs();
+        var configs = response.results().getFirst().configs();
         assertEquals(2, configs.size());
         for (var config : configs) {
             boolean ours = config.name().equals("retention.ms");
@@ -179,33 +179,33 @@ final class OldVersionsIT {
     }
 
     @Test
-    void epochsAndDirectoriesAreTold() throws Exception {
+    void epochEndOffsetsAndLogDirsAreReturned() throws Exception {
         var partition = OffsetForLeaderEpochRequest.OffsetForLeaderPartition.builder()
                 .leaderEpoch(0)
                 .build();
         var topic = new OffsetForLeaderEpochRequest.OffsetForLeaderTopic(TOPIC, List.of(partition));
         for (int version = 0; version <= 1; version++) {
-            var ends = ask(
+            var ends = send(
                     OffsetForLeaderEpochRequest.builder().topics(List.of(topic)).build(),
                     version,
                     OffsetForLeaderEpochResponse.class);
             assertEquals(0, ends.topics().getFirst().partitions().getFirst().errorCode());
         }
-        var dirs = ask(DescribeLogDirsRequest.builder().topics(null).build(), 0, DescribeLogDirsResponse.class);
+        var dirs = send(DescribeLogDirsRequest.builder().topics(null).build(), 0, DescribeLogDirsResponse.class);
         assertTrue(dirs.results().getFirst().topics().stream()
                 .anyMatch(t -> t.name().equals(TOPIC)));
     }
 
     @Test
-    void aVersionOfApiVersionsFromTheFutureIsAnsweredInTheFirst() throws Exception {
+    void unknownApiVersionsVersionGetsAV0Response() throws Exception {
         var request = ApiVersionsRequest.builder()
                 .clientSoftwareName("future")
                 .clientSoftwareVersion("99")
                 .build();
-        var answer = ask(request, 99, 0, ApiVersionsResponse.class);
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), answer.errorCode());
-        assertEquals(ApiKey.API_VERSIONS.id(), answer.apiKeys().getFirst().apiKey());
-        var served = ask(ApiVersionsRequest.builder().build(), 0, ApiVersionsResponse.class);
+        var response = send(request, 99, 0, ApiVersionsResponse.class);
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), response.errorCode());
+        assertEquals(ApiKey.API_VERSIONS.id(), response.apiKeys().getFirst().apiKey());
+        var served = send(ApiVersionsRequest.builder().build(), 0, ApiVersionsResponse.class);
         for (ApiKey key : List.of(ApiKey.PRODUCE, ApiKey.FETCH, ApiKey.LIST_OFFSETS)) {
             var range = served.apiKeys().stream()
                     .filter(k -> k.apiKey() == key.id())

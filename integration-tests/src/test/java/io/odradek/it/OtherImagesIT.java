@@ -29,7 +29,7 @@ import org.testcontainers.containers.Network;
 @SideBySide
 final class OtherImagesIT {
     private static final int NODES = 3;
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TOPIC = "through-each";
 
     @BeforeAll
@@ -81,7 +81,7 @@ final class OtherImagesIT {
         try (var admin = Admin.create(client)) {
             Await.until(
                     "three brokers",
-                    SOON,
+                    TIMEOUT,
                     () -> admin.describeCluster().nodes().get().size() == NODES);
             // Partition p is led by broker p + 1.
             Map<Integer, List<Integer>> replicas =
@@ -96,7 +96,7 @@ final class OtherImagesIT {
             }
         }
         try (var member = new CommittingMember(client, "readers", "classic", TOPIC)) {
-            Await.until("three records read", SOON, () -> member.read().size() == NODES);
+            Await.until("three records read", TIMEOUT, () -> member.read().size() == NODES);
         }
     }
 
@@ -105,7 +105,7 @@ final class OtherImagesIT {
         try (var admin = Admin.create(client)) {
             Await.until(
                     "KAFKA_CREATE_TOPICS",
-                    SOON,
+                    TIMEOUT,
                     () -> admin.listTopics().names().get().contains("orders"));
         }
     }

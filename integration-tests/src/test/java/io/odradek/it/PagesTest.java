@@ -26,7 +26,7 @@ final class PagesTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     /** What builds and tests leave behind. */
-    private static final Set<String> NOT_OURS = Set.of("target", ".git", "cluster-data", "node_modules");
+    private static final Set<String> IGNORED_DIRECTORIES = Set.of("target", ".git", "cluster-data", "node_modules");
 
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```");
@@ -35,10 +35,10 @@ final class PagesTest {
     private static final Pattern SCRIPT = Pattern.compile("\\b(?:kafka|connect)-[a-z0-9-]+\\.sh");
 
     /** Maven at work on one module and not on those below it, which it finds only where somebody has installed them. */
-    private static final Pattern ALONE = Pattern.compile("mvn (?!.*-am\\b).*-pl .*");
+    private static final Pattern SINGLE_MODULE_BUILD = Pattern.compile("mvn (?!.*-am\\b).*-pl .*");
 
     /** Two parts of one Java string. */
-    private static final Pattern JOINT = Pattern.compile("\"\\s*\\+\\s*\"");
+    private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
     /** What stands for a value in a message, and in the page. */
     private static final String VALUE = ".{1,60}?";
@@ -47,8 +47,8 @@ final class PagesTest {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                return NOT_OURS.contains(String.valueOf(folder.getFileName()))
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                return IGNORED_DIRECTORIES.contains(String.valueOf(directory.getFileName()))
                         ? FileVisitResult.SKIP_SUBTREE
                         : FileVisitResult.CONTINUE;
             }
@@ -88,11 +88,11 @@ final class PagesTest {
                 links++;
                 String[] parts = link.group(1).split("#", 2);
                 Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-                boolean there = Files.exists(target)
+                boolean exists = Files.exists(target)
                         && (parts.length == 1
                                 || matches(HEADING, Files.readString(target)).stream()
                                         .anyMatch(h -> anchor(h.group(1)).equals(parts[1])));
-                if (!there) {
+                if (!exists) {
                     broken.add(ROOT.relativize(page) + ": " + link.group(1));
                 }
             }
@@ -137,19 +137,19 @@ final class PagesTest {
 
     @Test
     void everyCommandForOneModuleWorksInAFreshClone() throws IOException {
-        List<String> alone = new ArrayList<>();
+        List<String> offenders = new ArrayList<>();
         for (String suffix : List.of(".md", ".java")) {
             for (Path file : files(suffix)) {
-                for (MatchResult command : matches(ALONE, Files.readString(file))) {
-                    alone.add(ROOT.relativize(file) + ": " + command.group());
+                for (MatchResult command : matches(SINGLE_MODULE_BUILD, Files.readString(file))) {
+                    offenders.add(ROOT.relativize(file) + ": " + command.group());
                 }
             }
         }
-        assertEquals(List.of(), alone);
+        assertEquals(List.of(), offenders);
     }
 
     @Test
-    void everyWarningThatIsExplainedIsOneThatANodeMayLog() throws IOException {
+    void everyDocumentedWarningExistsInTheSource() throws IOException {
         String page = Files.readString(ROOT.resolve("docs/operations.md"));
         List<String> warnings = page.substring(page.indexOf("## What a warning means"))
                 .lines()
@@ -160,7 +160,7 @@ final class PagesTest {
         StringBuilder all = new StringBuilder();
         for (Path source : files(".java")) {
             if (source.toString().contains("/src/main/")) {
-                all.append(JOINT.matcher(Files.readString(source)).replaceAll(""));
+                all.append(CONCATENATION.matcher(Files.readString(source)).replaceAll(""));
             }
         }
         List<String> unknown = warnings.stream()

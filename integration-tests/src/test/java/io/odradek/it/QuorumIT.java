@@ -15,7 +15,7 @@ import io.odradek.it.cluster.NodeConfig;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
-import io.odradek.it.oracle.SteadyWrites;
+import io.odradek.it.oracle.SteadyMetadataWriter;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -54,11 +54,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(LogTails.class)
 final class QuorumIT {
-    private static final Path APACHE = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Path APACHE_TOOLS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int KILLS = 10;
     private static final long MEDIAN_LIMIT_MS = 500;
-    private static final long NAMELESS_MS = Long.getLong("quorum.nameless.ms", 8_000);
+    private static final long UNRESOLVED_MS = Long.getLong("quorum.nameless.ms", 8_000);
 
     @Test
     void aQuorumOfOneGrowsToThreeAndShrinksToOneWhileTopicsAreCreated() throws Exception {
@@ -69,43 +69,43 @@ final class QuorumIT {
             awaitObservers(admin, Set.of(2, 3));
             long from = System.nanoTime();
             try (var creator = creator(admin)) {
-                Await.until("the first topic", SOON, () -> creator.count() > 0);
+                Await.until("the first topic", TIMEOUT, () -> creator.count() > 0);
                 NodeProcess second = cluster.node(2);
                 NodeProcess third = cluster.node(3);
                 assertEquals(
                         "Added controller 2 with directory id %s and endpoints: CONTROLLER://127.0.0.1:%d\n"
                                 .formatted(second.directoryId(), second.config().controllerPort()),
-                        ours(cluster, configOf(second), "add-controller").ok());
+                        runOurTool(cluster, configOf(second), "add-controller").ok());
                 assertEquals(
                         "Added controller 3 with directory id %s and endpoints: CONTROLLER://127.0.0.1:%d\n"
                                 .formatted(third.directoryId(), third.config().controllerPort()),
-                        apaches(cluster, configOf(third), "add-controller").ok());
+                        runApacheTool(cluster, configOf(third), "add-controller").ok());
                 assertEquals(Set.of(1, 2, 3), voters(admin).keySet());
-                var again = ours(cluster, configOf(third), "add-controller");
+                var again = runOurTool(cluster, configOf(third), "add-controller");
                 assertEquals(1, again.status());
                 assertTrue(again.err().contains("is already part of the set of voters"), again::err);
                 assertEquals(
-                        steady(apaches(cluster, List.of(), "describe", "--status")
+                        stableLines(runApacheTool(cluster, List.of(), "describe", "--status")
                                 .ok()),
-                        steady(ours(cluster, List.of(), "describe", "--status").ok()));
+                        stableLines(runOurTool(cluster, List.of(), "describe", "--status").ok()));
 
                 int first = leader(admin);
                 assertEquals(
                         "Removed KRaft controller %d with directory id %s\n"
                                 .formatted(first, cluster.node(first).directoryId()),
-                        ours(cluster, List.of(), remove(cluster.node(first))).ok());
-                Await.until("another leader", SOON, () -> leader(admin) != first);
+                        runOurTool(cluster, List.of(), remove(cluster.node(first))).ok());
+                Await.until("another leader", TIMEOUT, () -> leader(admin) != first);
                 int next = leader(admin);
                 int last = 6 - first - next;
                 assertEquals(Set.of(next, last), voters(admin).keySet());
-                apaches(cluster, List.of(), remove(cluster.node(next))).ok();
-                Await.until("the last one leads", SOON, () -> leader(admin) == last);
+                runApacheTool(cluster, List.of(), remove(cluster.node(next))).ok();
+                Await.until("the last one leads", TIMEOUT, () -> leader(admin) == last);
                 assertEquals(Set.of(last), voters(admin).keySet());
                 awaitObservers(admin, Set.of(first, next));
                 int created = creator.count();
-                Await.until("two more topics", SOON, () -> creator.count() > created + 2);
+                Await.until("two more topics", TIMEOUT, () -> creator.count() > created + 2);
 
-                var lastOne = ours(cluster, List.of(), remove(cluster.node(last)));
+                var lastOne = runOurTool(cluster, List.of(), remove(cluster.node(last)));
                 assertEquals(1, lastOne.status(), lastOne::toString);
 
                 creator.finish();
@@ -123,7 +123,7 @@ final class QuorumIT {
             }
             // The only controller the others were told of is gone; they have learned of more.
             NodeProcess former = cluster.node(1);
-            former.stop(SOON);
+            former.stop(TIMEOUT);
             cluster.createTopic("without-the-first", 1, 2, Map.of());
             // What was removed stays out of the quorum, and its log tells it where that is.
             former.start();
@@ -133,7 +133,7 @@ final class QuorumIT {
             assertEquals(
                     Optional.of((short) 1),
                     Optional.ofNullable(levels.get("kraft.version")).map(FinalizedVersionRange::maxVersionLevel));
-            assertRefused(
+            assertRejected(
                     InconsistentClusterIdException.class,
                     admin.removeRaftVoter(
                                     1,
@@ -143,8 +143,8 @@ final class QuorumIT {
         }
     }
 
-    private static void assertRefused(Class<? extends Exception> expected, KafkaFuture<?> answer) {
-        var failure = assertThrows(ExecutionException.class, answer::get);
+    private static void assertRejected(Class<? extends Exception> expected, KafkaFuture<?> future) {
+        var failure = assertThrows(ExecutionException.class, future::get);
         assertInstanceOf(expected, failure.getCause());
     }
 
@@ -160,17 +160,17 @@ final class QuorumIT {
                     awaitCaughtUp(admin, 3);
                     NodeProcess leader = cluster.node(leader(admin));
                     int before = writer.count();
-                    Await.until("writes", SOON, () -> writer.count() > before + 20);
+                    Await.until("writes", TIMEOUT, () -> writer.count() > before + 20);
                     long killed = System.nanoTime();
                     leader.kill();
                     int after = writer.count();
-                    Await.until("writes again", SOON, () -> writer.count() > after + 20);
+                    Await.until("writes again", TIMEOUT, () -> writer.count() > after + 20);
                     gaps.add(writer.longestGapMs(killed, System.nanoTime()));
                     leader.start();
                 }
                 assertEquals(List.of(), writer.failures());
             }
-            aControllerThatLostItsDiskComesBackAsAnother(cluster);
+            controllerThatLostItsDiskRejoinsWithANewDirectoryId(cluster);
             long median = median(gaps);
             System.out.printf(
                     "active controller killed %d times: longest metadata-write gap of each %s ms," + " median %d ms%n",
@@ -185,7 +185,7 @@ final class QuorumIT {
         return (sorted.get(half - 1) + sorted.get(half)) / 2;
     }
 
-    private static void aControllerThatLostItsDiskComesBackAsAnother(ProcessCluster cluster) throws Exception {
+    private static void controllerThatLostItsDiskRejoinsWithANewDirectoryId(ProcessCluster cluster) throws Exception {
         Admin admin = cluster.admin();
         awaitCaughtUp(admin, 3);
         int leader = leader(admin);
@@ -202,11 +202,11 @@ final class QuorumIT {
         wiped.start();
         Await.until(
                 "the new disk observes",
-                SOON,
+                TIMEOUT,
                 () -> quorum(admin).observers().stream()
                         .anyMatch(o -> o.replicaDirectoryId().toString().equals(wiped.directoryId())));
-        ours(cluster, List.of(), removal).ok();
-        ours(cluster, configOf(wiped), "add-controller").ok();
+        runOurTool(cluster, List.of(), removal).ok();
+        runOurTool(cluster, configOf(wiped), "add-controller").ok();
         assertEquals(wiped.directoryId(), voters(admin).get(wiped.id()));
         assertEquals(3, voters(admin).size());
         // It counts: with another one gone, it and the leader are a majority.
@@ -216,7 +216,7 @@ final class QuorumIT {
     }
 
     @Test
-    void aQuorumFormsAsSoonAsItsMembersHaveNames() throws Exception {
+    void quorumFormsAsSoonAsItsHostNamesResolve() throws Exception {
         Path hosts = Files.createDirectories(Path.of("target/clusters")).resolve("quorum-hosts");
         Files.writeString(hosts, "127.0.0.1 localhost\n");
         var spec = ClusterSpec.separate("quorum-names", 1, 3)
@@ -225,11 +225,11 @@ final class QuorumIT {
         try (var cluster = ProcessCluster.formatted(spec, Distribution.underTest())) {
             cluster.nodes().forEach(NodeProcess::start);
             cluster.nodes().forEach(QuorumIT::awaitListening);
-            long nameless = System.nanoTime();
+            long unresolvedSince = System.nanoTime();
             Await.until(
                     "some time without names",
-                    Duration.ofMillis(NAMELESS_MS + 1_000),
-                    () -> System.nanoTime() - nameless > NAMELESS_MS * 1_000_000);
+                    Duration.ofMillis(UNRESOLVED_MS + 1_000),
+                    () -> System.nanoTime() - unresolvedSince > UNRESOLVED_MS * 1_000_000);
             assertTrue(cluster.nodes().stream().allMatch(NodeProcess::alive));
             var names = new StringBuilder("127.0.0.1 localhost\n");
             cluster.nodes()
@@ -238,27 +238,27 @@ final class QuorumIT {
                             .append('\n'));
             Path prepared = hosts.resolveSibling("quorum-hosts.new");
             Files.writeString(prepared, names);
-            long named = System.nanoTime();
+            long resolvableAt = System.nanoTime();
             Files.move(prepared, hosts, StandardCopyOption.ATOMIC_MOVE);
             try (Admin admin = Admin.create(cluster.client(Map.of("request.timeout.ms", "1000")))) {
-                Await.until("an active controller", SOON, () -> leader(admin) > 100);
-                long formed = (System.nanoTime() - named) / 1_000_000;
+                Await.until("an active controller", TIMEOUT, () -> leader(admin) > 100);
+                long formed = (System.nanoTime() - resolvableAt) / 1_000_000;
                 admin.createTopics(List.of(new NewTopic("named", 1, (short) 1)))
                         .all()
                         .get();
-                long created = (System.nanoTime() - named) / 1_000_000;
+                long created = (System.nanoTime() - resolvableAt) / 1_000_000;
                 System.out.printf(
                         "names came after %d ms: quorum known to a client %d ms later, a topic"
                                 + " created %d ms later%n",
-                        NAMELESS_MS, formed, created);
+                        UNRESOLVED_MS, formed, created);
                 assertTrue(formed < 5_000, "formed after " + formed + " ms");
-                assertRefused(
+                assertRejected(
                         UnsupportedVersionException.class,
                         admin.removeRaftVoter(101, Uuid.randomUuid()).all());
-                assertRefused(
+                assertRejected(
                         InvalidRequestException.class,
                         admin.unregisterController(101).all());
-                assertRefused(
+                assertRejected(
                         ControllerIdNotRegisteredException.class,
                         admin.unregisterController(77).all());
             }
@@ -276,8 +276,8 @@ final class QuorumIT {
     }
 
     /** Creates a topic a second. */
-    private static SteadyWrites creator(Admin admin) {
-        return new SteadyWrites(
+    private static SteadyMetadataWriter creator(Admin admin) {
+        return new SteadyMetadataWriter(
                 1_000,
                 i -> admin.createTopics(List.of(new NewTopic("t-" + i, 1, (short) 3)))
                         .all()
@@ -285,9 +285,9 @@ final class QuorumIT {
     }
 
     /** Changes a config of {@code topic} every few milliseconds. */
-    private static SteadyWrites writer(Admin admin, String topic) {
+    private static SteadyMetadataWriter writer(Admin admin, String topic) {
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return new SteadyWrites(
+        return new SteadyMetadataWriter(
                 5,
                 i -> admin.incrementalAlterConfigs(Map.of(
                                 resource,
@@ -317,7 +317,7 @@ final class QuorumIT {
     private static void awaitObservers(Admin admin, Set<Integer> expected) {
         Await.until(
                 "observers " + expected,
-                SOON,
+                TIMEOUT,
                 () -> quorum(admin).observers().stream()
                         .filter(o -> o.lastCaughtUpTimestamp().orElse(-1) > 0)
                         .map(QuorumInfo.ReplicaState::replicaId)
@@ -326,7 +326,7 @@ final class QuorumIT {
     }
 
     private static void awaitCaughtUp(Admin admin, int voters) {
-        Await.until(voters + " voters that have the whole log", SOON, () -> {
+        Await.until(voters + " voters that have the whole log", TIMEOUT, () -> {
             QuorumInfo info = quorum(admin);
             return info.voters().stream()
                             .filter(v -> v.replicaId() == info.leaderId()
@@ -350,15 +350,15 @@ final class QuorumIT {
         };
     }
 
-    private static Command.Result ours(ProcessCluster cluster, List<String> options, String... verb) {
+    private static Command.Result runOurTool(ProcessCluster cluster, List<String> options, String... verb) {
         return Tools.of(cluster).quorum(line(options, verb));
     }
 
-    private static Command.Result apaches(ProcessCluster cluster, List<String> options, String... verb) {
+    private static Command.Result runApacheTool(ProcessCluster cluster, List<String> options, String... verb) {
         var args = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
         args.addAll(List.of(line(options, verb)));
         return Command.java(
-                        List.of(APACHE + "/*"),
+                        List.of(APACHE_TOOLS + "/*"),
                         "org.apache.kafka.tools.MetadataQuorumCommand",
                         args.toArray(String[]::new))
                 .run();
@@ -371,7 +371,7 @@ final class QuorumIT {
     }
 
     /** Lines that do not count moving things. */
-    private static List<String> steady(String status) {
+    private static List<String> stableLines(String status) {
         return status.lines()
                 .filter(l -> !l.matches("(HighWatermark|MaxFollowerLag|MaxFollowerLagTimeMs):.*"))
                 .toList();

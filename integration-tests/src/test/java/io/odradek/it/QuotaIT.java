@@ -59,7 +59,7 @@ final class QuotaIT {
     /**
      * @param rate null takes the quota away
      */
-    private void limit(String type, String name, String quota, @Nullable Double rate) throws Exception {
+    private void setQuota(String type, String name, String quota, @Nullable Double rate) throws Exception {
         var entity = new ClientQuotaEntity(Map.of(type, name));
         cluster.admin()
                 .alterClientQuotas(
@@ -86,20 +86,20 @@ final class QuotaIT {
     }
 
     @Test
-    void whoCreatesTooManyPartitionsIsRefusedUntilHeHasWaited() throws Exception {
-        limit(ClientQuotaEntity.CLIENT_ID, "creator", "controller_mutation_rate", 1.0);
+    void clientThatCreatesTooManyPartitionsIsThrottled() throws Exception {
+        setQuota(ClientQuotaEntity.CLIENT_ID, "creator", "controller_mutation_rate", 1.0);
         create("many", 100);
-        var refused = assertThrows(ExecutionException.class, () -> create("one-more", 1));
-        var wait = assertInstanceOf(ThrottlingQuotaExceededException.class, refused.getCause());
+        var rejected = assertThrows(ExecutionException.class, () -> create("one-more", 1));
+        var wait = assertInstanceOf(ThrottlingQuotaExceededException.class, rejected.getCause());
         assertTrue(wait.throttleTimeMs() > 60_000, () -> wait.throttleTimeMs() + " ms");
         cluster.createTopic("one-more", 1, 1, Map.of());
     }
 
     @Test
-    void anAddressThatConnectsTooFastIsSentAway() throws Exception {
-        limit(ClientQuotaEntity.IP, "127.0.0.1", "connection_creation_rate", 1.0);
+    void addressAboveTheConnectionRateIsDisconnected() throws Exception {
+        setQuota(ClientQuotaEntity.IP, "127.0.0.1", "connection_creation_rate", 1.0);
         assertThrows(IOException.class, () -> connect(12));
-        limit(ClientQuotaEntity.IP, "127.0.0.1", "connection_creation_rate", null);
+        setQuota(ClientQuotaEntity.IP, "127.0.0.1", "connection_creation_rate", null);
         connect(12);
     }
 
@@ -122,24 +122,24 @@ final class QuotaIT {
         }
     }
 
-    private static double secondsSince(long began) {
-        return (System.nanoTime() - began) / 1e9;
+    private static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
     }
 
     @Test
-    void clientsKeepToTheirQuotas() throws Exception {
+    void clientsAreHeldToTheirQuotas() throws Exception {
         assertEquals(0, write("unlimited", 1));
 
-        limit(ClientQuotaEntity.CLIENT_ID, "writer", "producer_byte_rate", RATE);
-        long began = System.nanoTime();
+        setQuota(ClientQuotaEntity.CLIENT_ID, "writer", "producer_byte_rate", RATE);
+        long startNanos = System.nanoTime();
         assertTrue(write("writer", RECORDS) > 0);
-        double writing = secondsSince(began);
+        double writing = secondsSince(startNanos);
         assertTrue(writing > SECONDS_MIN, () -> "written in %.1f s".formatted(writing));
 
-        limit(ClientQuotaEntity.CLIENT_ID, "reader", "consumer_byte_rate", RATE);
-        began = System.nanoTime();
+        setQuota(ClientQuotaEntity.CLIENT_ID, "reader", "consumer_byte_rate", RATE);
+        startNanos = System.nanoTime();
         var read = TopicReader.readAll(cluster.client(Map.of("client.id", "reader")), TOPIC, 1);
-        double reading = secondsSince(began);
+        double reading = secondsSince(startNanos);
         assertEquals(RECORDS + 1, read.getFirst().size());
         System.out.printf("QuotaIT: written in %.1f s, read in %.1f s%n", writing, reading);
         assertTrue(reading > SECONDS_MIN, () -> "read in %.1f s".formatted(reading));

@@ -30,8 +30,8 @@ public final class RawProducer {
                 .setAcks((short) -1)
                 .setTimeoutMs(5_000)
                 .setTopicData(new TopicProduceDataCollection(List.of(named).iterator()));
-        var answer = connection.call(PRODUCE, request, new ProduceResponseData());
-        var found = answer.responses().iterator().next().partitionResponses().getFirst();
+        var response = connection.call(PRODUCE, request, new ProduceResponseData());
+        var found = response.responses().iterator().next().partitionResponses().getFirst();
         if (found.errorCode() != 0 && found.errorCode() != NOT_LEADER) {
             throw new AssertionError("refused: " + found);
         }

@@ -10,7 +10,7 @@ import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
@@ -45,7 +45,7 @@ final class ReassignIT {
     private static final String TOPIC = "nomad";
     private static final int PARTITIONS = 6;
     private static final int BROKERS = 4;
-    private static final Duration MOVE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long GAP_LIMIT_MS = 2_000;
 
     @TempDir
@@ -71,12 +71,12 @@ final class ReassignIT {
     void aTopicUnderLoadMovesAndReturnsAndLeadersAreThePreferredOnes() throws Exception {
         Path back = plan("back", replicas());
         List<List<Integer>> target = moved(replicas());
-        Path there = plan("there", target);
-        List<Answers> answers;
+        Path outbound = plan("there", target);
+        List<ProduceResults> results;
         List<Long> moved;
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 200, 200)) {
-            Await.until("a thousand records", MOVE, () -> producer.acknowledged() > 1_000);
+            Await.until("a thousand records", TIMEOUT, () -> producer.acknowledged() > 1_000);
             int controller = cluster.activeController().id();
             NodeProcess victim = cluster.brokers().stream()
                     .filter(n -> n.id() != controller)
@@ -84,57 +84,57 @@ final class ReassignIT {
                     .orElseThrow();
             victim.kill();
             move(target);
-            assertFalse(moving().isEmpty(), "it moved without one of its targets");
-            assertTrue(reassign("--verify", there).contains("still in progress"));
+            assertFalse(activeReassignments().isEmpty(), "it moved without one of its targets");
+            assertTrue(reassign("--verify", outbound).contains("still in progress"));
             victim.start();
             long moving = System.nanoTime();
-            Await.until("the move", MOVE, () -> moving().isEmpty());
-            assertMoved(there);
+            Await.until("the move", TIMEOUT, () -> activeReassignments().isEmpty());
+            assertMoved(outbound);
             String started = reassign("--execute", back);
             assertTrue(started.contains("Successfully started partition reassignments"), started);
-            Await.until("the return", MOVE, () -> moving().isEmpty());
+            Await.until("the return", TIMEOUT, () -> activeReassignments().isEmpty());
             assertMoved(back);
-            Await.until("preferred leaders", MOVE, this::preferredLead);
+            Await.until("preferred leaders", TIMEOUT, this::preferredLead);
             moved = List.of(moving, System.nanoTime());
-            logsAreWhereReplicasAre();
+            awaitOldReplicasDeleted();
 
             NodeProcess restarted = cluster.leader(new TopicPartition(TOPIC, 0));
             restarted.kill();
-            Await.until("another leader", MOVE, () -> !preferredLead());
+            Await.until("another leader", TIMEOUT, () -> !preferredLead());
             restarted.start();
-            Await.until("the preferred leaders again", MOVE, this::preferredLead);
+            Await.until("the preferred leaders again", TIMEOUT, this::preferredLead);
             long settled = producer.acknowledged();
-            Await.until("more records", MOVE, () -> producer.acknowledged() > settled + 500);
-            answers = producer.finish();
+            Await.until("more records", TIMEOUT, () -> producer.acknowledged() > settled + 500);
+            results = producer.finish();
         }
         long end = System.nanoTime();
-        Verdict verdict = Verdict.of(answers, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
-        long gapMs = gapMs(answers, moved.getFirst(), moved.getLast());
+        Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
+        long gapMs = gapMs(results, moved.getFirst(), moved.getLast());
         System.out.printf(
                 "ReassignIT: %s, %d s; longest gap between acknowledgements %d ms while moving, %d ms with the deaths of two nodes%n",
-                verdict, (end - begun) / 1_000_000_000, gapMs, gapMs(answers, begun, end));
+                verdict, (end - startNanos) / 1_000_000_000, gapMs, gapMs(results, startNanos, end));
         assertTrue(verdict.clean(), verdict::toString);
-        assertTrue(gapMs < GAP_LIMIT_MS, () -> silences(answers, begun, end));
+        assertTrue(gapMs < GAP_LIMIT_MS, () -> describeGaps(results, startNanos, end));
     }
 
     /** When each partition was silent longest, by the clock of the nodes' logs. */
-    private static String silences(List<Answers> answers, long from, long to) {
+    private static String describeGaps(List<ProduceResults> results, long from, long to) {
         LocalTime now = LocalTime.now(ZoneId.systemDefault());
         long nowNanos = System.nanoTime();
-        return IntStream.range(0, answers.size())
+        return IntStream.range(0, results.size())
                 .mapToObj(partition -> {
-                    Answers.Silence silence = answers.get(partition).longestSilence(from, to);
+                    ProduceResults.Gap gap = results.get(partition).longestGap(from, to);
                     return "partition %d was silent for %d ms until %s"
                             .formatted(
                                     partition,
-                                    silence.nanos() / 1_000_000,
-                                    now.minusNanos(nowNanos - silence.toNanos()));
+                                    gap.nanos() / 1_000_000,
+                                    now.minusNanos(nowNanos - gap.toNanos()));
                 })
                 .collect(Collectors.joining("\n"));
     }
 
-    private static long gapMs(List<Answers> answers, long from, long to) {
-        return answers.stream()
+    private static long gapMs(List<ProduceResults> results, long from, long to) {
+        return results.stream()
                         .mapToLong(a -> a.longestGapNanos(from, to))
                         .max()
                         .orElse(0)
@@ -187,7 +187,7 @@ final class ReassignIT {
                 .ok();
     }
 
-    private Map<?, ?> moving() throws Exception {
+    private Map<?, ?> activeReassignments() throws Exception {
         return cluster.admin().listPartitionReassignments().reassignments().get();
     }
 
@@ -208,12 +208,12 @@ final class ReassignIT {
                 && partition.leader().id() == partition.replicas().getFirst().id();
     }
 
-    private void logsAreWhereReplicasAre() {
+    private void awaitOldReplicasDeleted() {
         List<List<Integer>> replicas = replicas();
         List<Integer> brokers = cluster.brokers().stream().map(NodeProcess::id).toList();
         Await.until(
                 "logs of brokers that are no replicas to be gone",
-                MOVE,
+                TIMEOUT,
                 () -> cluster.admin().describeLogDirs(brokers).allDescriptions().get().entrySet().stream()
                         .allMatch(e -> hostsOnly(e.getKey(), e.getValue(), replicas)));
     }

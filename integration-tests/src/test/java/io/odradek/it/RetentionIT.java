@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
 final class RetentionIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int SEGMENT = 1 << 20;
     private static final int RECORD = 10_000;
 
@@ -90,7 +90,7 @@ final class RetentionIT {
             consumer.assign(List.of(at));
             // Of what is gone, the client hears that it is out of range, and begins where it can.
             consumer.seek(at, 0);
-            Await.until("everything that is kept is read", SOON, () -> {
+            Await.until("everything that is kept is read", TIMEOUT, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(r -> offsets.add(r.offset()));
                 return consumer.position(at) >= end;
             });
@@ -99,7 +99,7 @@ final class RetentionIT {
     }
 
     @Test
-    void aTopicKeepsAsMuchAsItsBytesSayOnEveryReplica() throws Exception {
+    void retentionBytesAppliesOnEveryReplica() throws Exception {
         TopicPartition at = new TopicPartition("by-size", 0);
         cluster.createTopic(
                 at.topic(),
@@ -111,7 +111,7 @@ final class RetentionIT {
         send(at, 800, System.currentTimeMillis());
         Await.until(
                 "every replica keeps two or three segments",
-                SOON,
+                TIMEOUT,
                 () -> sizes(at).size() == 3 && sizes(at).stream().allMatch(s -> s >= 2 * SEGMENT && s <= 3 * SEGMENT));
         long start = offset(at, OffsetSpec.earliest());
         assertTrue(start > 400 && start < 700, "starts at " + start);
@@ -121,13 +121,13 @@ final class RetentionIT {
         cluster.killAll();
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
-        cluster.awaitInSync(at.topic(), 3, SOON);
+        cluster.awaitInSync(at.topic(), 3, TIMEOUT);
         assertEquals(start, offset(at, OffsetSpec.earliest()));
         assertEquals(LongStream.range(start, 800).boxed().toList(), read(at, 800));
     }
 
     @Test
-    void whatIsTooOldGoesAndWhatIsYoungStays() throws Exception {
+    void retentionMsDeletesOnlyOldRecords() throws Exception {
         TopicPartition at = new TopicPartition("by-age", 0);
         cluster.createTopic(at.topic(), 1, 3, Map.of("segment.bytes", String.valueOf(SEGMENT)));
         long now = System.currentTimeMillis();
@@ -136,16 +136,16 @@ final class RetentionIT {
         assertEquals(0, offset(at, OffsetSpec.earliest()));
 
         alter(at.topic(), "retention.ms", String.valueOf(Duration.ofDays(5).toMillis()));
-        Await.until("old segments go", SOON, () -> offset(at, OffsetSpec.earliest()) > 0);
+        Await.until("old segments go", TIMEOUT, () -> offset(at, OffsetSpec.earliest()) > 0);
         long start = offset(at, OffsetSpec.earliest());
         assertTrue(start <= 300, "what is young was dropped: starts at " + start);
         assertEquals(LongStream.range(start, 600).boxed().toList(), read(at, 600));
 
         alter(at.topic(), "retention.ms", "1");
-        Await.until("the active segment goes, too", SOON, () -> offset(at, OffsetSpec.earliest()) == 600);
+        Await.until("the active segment goes, too", TIMEOUT, () -> offset(at, OffsetSpec.earliest()) == 600);
         Await.until(
                 "on every replica",
-                SOON,
+                TIMEOUT,
                 () -> sizes(at).size() == 3 && sizes(at).stream().allMatch(s -> s == 0));
         alter(at.topic(), "retention.ms", "-1");
         send(at, 10, now - Duration.ofDays(400).toMillis());
@@ -153,7 +153,7 @@ final class RetentionIT {
     }
 
     @Test
-    void aNodeThatStartsDoesNotWaitForAWholeInterval() throws Exception {
+    void firstRetentionCheckDoesNotWaitForAWholeInterval() throws Exception {
         var spec = ClusterSpec.combined("retention-at-start", 1)
                 .with("log.retention.check.interval.ms", "3600000")
                 .with("log.initial.task.delay.ms", "8000");
@@ -167,7 +167,7 @@ final class RetentionIT {
             }
             one.killAll();
             one.node(1).start();
-            Await.until("the record of 1970 goes", SOON, () -> offset(one, at, OffsetSpec.earliest()) == 1);
+            Await.until("the record of 1970 goes", TIMEOUT, () -> offset(one, at, OffsetSpec.earliest()) == 1);
         }
     }
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RunClassIT {
 
     /** Somebody's own program. */
-    static final class Own {
-        private Own() {}
+    static final class UserProgram {
+        private UserProgram() {}
 
         public static void main(String[] args) {
             System.out.println(System.getProperty("greeting") + " " + String.join("|", args));
@@ -71,14 +71,14 @@ final class RunClassIT {
         "org.apache.kafka.tools.consumer.group.ShareGroupCommand, kafka-share-groups.sh",
         "org.apache.kafka.tools.streams.StreamsGroupCommand, kafka-streams-groups.sh"
     })
-    void apachesClassesStandForCommands(String name, String script) {
+    void apacheClassNamesMapToOurCommands(String name, String script) {
         String help = run(name, "--help").ok();
         assertTrue(help.startsWith("Usage: " + script), help);
     }
 
     @Test
-    void aClassOfOnesOwnRunsAsItIs() {
-        Result own = run("-name", "x", "-Dgreeting=hello", Own.class.getName(), "a b", "--help");
+    void userClassRunsUnchanged() {
+        Result own = run("-name", "x", "-Dgreeting=hello", UserProgram.class.getName(), "a b", "--help");
         assertEquals("hello a b|--help\n", own.ok());
     }
 
@@ -90,7 +90,7 @@ final class RunClassIT {
                 "kafka.tools.ConsumerOffsetChecker | use kafka-consumer-groups.sh --describe",
                 "org.example.Nobody | CLASSPATH takes jars and folders with classes of your own"
             })
-    void aClassThatDoesNotExistIsAnsweredWithWhatToUse(String name, String advice) {
+    void unknownClassGetsAnErrorWithAdvice(String name, String advice) {
         Result none = run(name);
         assertEquals(1, none.status());
         assertEquals(1, none.err().lines().count(), none::err);

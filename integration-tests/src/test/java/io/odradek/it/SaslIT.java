@@ -57,20 +57,20 @@ final class SaslIT {
     private static final String PASSWORD = "Odradek's thread; 1=2";
 
     /** The listener's ports, but for their last digit, which is the node's id. */
-    private final int ports = Ports.freeTen();
+    private final int portPrefix = Ports.freeTen();
 
-    private final SignedTokens issuer = new SignedTokens();
+    private final JwtIssuer issuer = new JwtIssuer();
 
-    private final ProcessCluster cluster = begin(ClusterSpec.combined("sasl", 3)
+    private final ProcessCluster cluster = startCluster(ClusterSpec.combined("sasl", 3)
             .with(
                     "listeners",
                     "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},SHY://127.0.0.1:%d{node}"
-                            .formatted(ports))
-            .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(ports))
+                            .formatted(portPrefix))
+            .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(portPrefix))
             .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SHY:SASL_PLAINTEXT")
             .with("inter.broker.listener.name", "SHY")
             .with("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER")
-            .with("sasl.oauthbearer.jwks.endpoint.url", issuer.address())
+            .with("sasl.oauthbearer.jwks.endpoint.url", issuer.jwksUrl())
             .with("sasl.oauthbearer.expected.audience", "odradek")
             .with("sasl.oauthbearer.expected.issuer", "https://issuer.test")
             .with("listener.name.shy.scram-sha-512.connections.max.reauth.ms", "4000")
@@ -86,7 +86,7 @@ final class SaslIT {
             .with("super.users", "User:ANONYMOUS"));
 
     /** The brokers' own user has to be there before the first of them logs in. */
-    private static ProcessCluster begin(ClusterSpec spec) {
+    private static ProcessCluster startCluster(ClusterSpec spec) {
         var cluster = ProcessCluster.laidOut(spec, Distribution.underTest());
         cluster.nodes().parallelStream()
                 .forEach(node ->
@@ -96,7 +96,7 @@ final class SaslIT {
         return cluster;
     }
 
-    private static AclBinding mayUse(String user, AclOperation operation) {
+    private static AclBinding allowAcl(String user, AclOperation operation) {
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "shy", PatternType.LITERAL),
                 new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
@@ -113,7 +113,7 @@ final class SaslIT {
         }
         cluster.createTopic("shy", 1, 3, Map.of("min.insync.replicas", "3"));
         cluster.admin()
-                .createAcls(List.of(mayUse("anna", AclOperation.ALL)))
+                .createAcls(List.of(allowAcl("anna", AclOperation.ALL)))
                 .all()
                 .get();
     }
@@ -124,7 +124,7 @@ final class SaslIT {
     }
 
     private String bootstrap() {
-        return "127.0.0.1:%d1,127.0.0.1:%d2".formatted(ports, ports);
+        return "127.0.0.1:%d1,127.0.0.1:%d2".formatted(portPrefix, portPrefix);
     }
 
     private Map<String, Object> client(String mechanism, String password) {
@@ -147,7 +147,7 @@ final class SaslIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
-    void whoKnowsThePasswordWritesAndReads(String mechanism) throws Exception {
+    void clientWithTheRightPasswordWritesAndReads(String mechanism) throws Exception {
         Map<String, Object> settings = client(mechanism, PASSWORD);
         var text = new StringSerializer();
         try (var producer = new KafkaProducer<>(settings, text, text)) {
@@ -158,21 +158,21 @@ final class SaslIT {
     }
 
     @Test
-    void whoDoesNotHearsWhatApacheKafkaSays() {
-        assertEquals("Authentication failed: Invalid username or password", refusal(client("PLAIN", "guess")));
+    void wrongPasswordGetsApacheKafkasErrorMessage() {
+        assertEquals("Authentication failed: Invalid username or password", authenticationError(client("PLAIN", "guess")));
         assertEquals(
                 "Authentication failed during authentication due to invalid credentials with SASL mechanism SCRAM-SHA-512",
-                refusal(client("SCRAM-SHA-512", "guess")));
+                authenticationError(client("SCRAM-SHA-512", "guess")));
     }
 
     /** From the moment on in which it is taken, though he does nothing but go on reading. */
     @Test
-    void whoLosesARightReadsNoMoreUntilHeHasItAgain() throws Exception {
+    void consumerStopsReadingWhileItsAclIsRevoked() throws Exception {
         var text = new StringSerializer();
         var read = new StringDeserializer();
         Admin admin = cluster.admin();
-        AclBinding right = mayUse("otto", AclOperation.READ);
-        admin.createAcls(List.of(right)).all().get();
+        AclBinding acl = allowAcl("otto", AclOperation.READ);
+        admin.createAcls(List.of(acl)).all().get();
         try (var producer = new KafkaProducer<>(client("PLAIN", PASSWORD), text, text);
                 var consumer = new KafkaConsumer<>(client("otto", "PLAIN", "o"), read, read)) {
             var partition = new TopicPartition("shy", 0);
@@ -183,12 +183,12 @@ final class SaslIT {
             assertEquals("for otto", next(consumer));
             consumer.poll(Duration.ofMillis(100)); // Leaves a request waiting for what comes next.
 
-            admin.deleteAcls(List.of(right.toFilter())).all().get();
+            admin.deleteAcls(List.of(acl.toFilter())).all().get();
             producer.send(new ProducerRecord<>("shy", "not for otto")).get();
             assertThrows(TopicAuthorizationException.class, () -> next(consumer));
             assertThrows(TopicAuthorizationException.class, () -> next(consumer));
 
-            admin.createAcls(List.of(right)).all().get();
+            admin.createAcls(List.of(acl)).all().get();
             assertEquals("not for otto", next(consumer));
         }
     }
@@ -205,7 +205,7 @@ final class SaslIT {
 
     /** Its token ends several times meanwhile, and so do the sessions of brokers among themselves. */
     @Test
-    void whoHasATokenWritesForLongerThanThatCounts() throws Exception {
+    void oauthClientKeepsWritingBeyondTheTokenLifetime() throws Exception {
         var settings = new HashMap<>(client("OAUTHBEARER", ""));
         settings.put(
                 "sasl.jaas.config", "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;");
@@ -229,7 +229,7 @@ final class SaslIT {
         }
     }
 
-    private static String refusal(Map<String, Object> settings) {
+    private static String authenticationError(Map<String, Object> settings) {
         try (Admin admin = Admin.create(settings)) {
             var failure = assertThrows(
                     ExecutionException.class, () -> admin.listTopics().names().get());
@@ -240,7 +240,7 @@ final class SaslIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
-    void kcatIsKnown(String mechanism) throws Exception {
+    void kcatAuthenticates(String mechanism) throws Exception {
         DebianClients.requireKcat();
         String listed = Command.of(
                         DebianClients.KCAT,
@@ -263,7 +263,7 @@ final class SaslIT {
     /** It sends what the mechanism says in frames of its own, as before SaslAuthenticate. */
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
-    void kafkaPythonIsKnown(String mechanism) {
+    void kafkaPythonAuthenticates(String mechanism) {
         DebianClients.roundTripInPython(bootstrap(), "shy", """
                 {"security_protocol": "SASL_PLAINTEXT", "sasl_mechanism": "%s", "sasl_plain_username": "anna", "sasl_plain_password": "%s"}""".formatted(mechanism, PASSWORD));
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 final class SeparateRolesIT {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.separate("separate", 2, 3));
 
@@ -37,7 +37,7 @@ final class SeparateRolesIT {
     void writersDoNotNoticeThatTheActiveControllerDies() throws Exception {
         cluster.createTopic("before", 2, 2, Map.of());
         try (var producer = new SteadyProducer(cluster.client(Map.of()), "before", 2, 200, 100)) {
-            Await.until("1000 acknowledgements", SOON, () -> producer.acknowledged() > 1_000);
+            Await.until("1000 acknowledgements", TIMEOUT, () -> producer.acknowledged() > 1_000);
             NodeProcess controller = cluster.activeController();
             assertTrue(controller.id() > 100, "a broker leads the metadata quorum");
             long lost = System.nanoTime();
@@ -47,11 +47,11 @@ final class SeparateRolesIT {
             controller.start();
             Await.until(
                     "the restarted controller follows the log",
-                    SOON,
+                    TIMEOUT,
                     () -> cluster.admin().describeMetadataQuorum().quorumInfo().get().voters().stream()
                             .allMatch(v -> v.lastCaughtUpTimestamp().orElse(-1) > 0));
-            var answers = producer.finish();
-            long gapMs = answers.stream()
+            var results = producer.finish();
+            long gapMs = results.stream()
                             .mapToLong(a -> a.longestGapNanos(lost, done))
                             .max()
                             .orElse(0)
@@ -61,7 +61,7 @@ final class SeparateRolesIT {
                             + " between acknowledgements %d ms%n",
                     (done - lost) / 1_000_000, gapMs);
             assertTrue(gapMs < 2_000, "writers waited " + gapMs + " ms for a controller");
-            var verdict = Verdict.of(answers, TopicReader.readAll(cluster.client(Map.of()), "before", 2));
+            var verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), "before", 2));
             assertTrue(verdict.clean(), verdict::toString);
         }
     }

@@ -3,7 +3,7 @@ package io.odradek.it;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.tools.partitions.Replies;
+import io.odradek.tools.partitions.AdminResults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,8 +47,8 @@ record SkewedTopic(ProcessCluster cluster, int partitions) {
                         sent.add(producer.send(new ProducerRecord<>(NAME, p, null, value)));
                     }
                 }
-                for (Future<?> answer : sent) {
-                    answer.get();
+                for (Future<?> future : sent) {
+                    future.get();
                 }
             }
         }
@@ -63,7 +63,7 @@ record SkewedTopic(ProcessCluster cluster, int partitions) {
     /** The bytes of this topic in each directory of a broker. */
     Map<String, Long> bytes(int broker) {
         Map<String, Long> bytes = new HashMap<>();
-        Replies.of(cluster.admin().describeLogDirs(List.of(broker)).allDescriptions())
+        AdminResults.of(cluster.admin().describeLogDirs(List.of(broker)).allDescriptions())
                 .getOrDefault(broker, Map.of())
                 .forEach((path, directory) -> directory.replicaInfos().forEach((p, replica) -> {
                     if (p.topic().equals(NAME)) {

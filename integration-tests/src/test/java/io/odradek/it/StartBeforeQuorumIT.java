@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SideBySide
 final class StartBeforeQuorumIT {
     private static final int RECORDS = 500;
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void producersLoseNothing() throws Exception {
@@ -49,8 +49,8 @@ final class StartBeforeQuorumIT {
             var kcat = CompletableFuture.supplyAsync(() -> kcat(cluster.bootstrap()));
 
             // The second attempt ends after those of the producers.
-            boolean answered = answersMetadata(early);
-            answered |= answersMetadata(early);
+            boolean responded = respondsToMetadata(early);
+            responded |= respondsToMetadata(early);
             cluster.node(2).start();
             cluster.node(3).start();
             java.flush();
@@ -61,7 +61,7 @@ final class StartBeforeQuorumIT {
                             .getFirst()
                             .size(),
                     result::toString);
-            assertFalse(answered, "a node without metadata answered");
+            assertFalse(responded, "a node without metadata answered");
         }
     }
 
@@ -70,14 +70,14 @@ final class StartBeforeQuorumIT {
                 + " -X enable.idempotence=true -X reconnect.backoff.max.ms=500 -X topic.metadata.propagation.max.ms=1000";
         return Command.of(DebianClients.KCAT, arguments.split(" ", -1))
                 .input("kcat\n".repeat(RECORDS))
-                .within(SOON)
+                .within(TIMEOUT)
                 .run();
     }
 
-    private static boolean answersMetadata(NodeProcess node) {
+    private static boolean respondsToMetadata(NodeProcess node) {
         try (var connection = Await.value(
                 "the port is open",
-                SOON,
+                TIMEOUT,
                 () -> Optional.of(new RawConnection(node.config().kafkaPort())))) {
             connection.call((short) 12, new MetadataRequestData().setTopics(null), new MetadataResponseData());
             return true;

@@ -34,7 +34,7 @@ final class StartErrorsIT {
     private static final Distribution DIST = Distribution.underTest();
 
     @BeforeEach
-    void apacheKafkaPrintsStackTraces() {
+    void skipForApacheKafka() {
         assumeTrue(DIST.isOdradek());
     }
 
@@ -72,26 +72,26 @@ final class StartErrorsIT {
     }
 
     @Test
-    void nodeOfAnotherClusterIsTurnedAway() {
+    void nodeOfAnotherClusterIsRejected() {
         var spec = ClusterSpec.separate("wrong-cluster", 2, 1);
         try (var cluster = ProcessCluster.laidOut(spec, DIST)) {
             cluster.node(101).format(cluster.clusterId());
             cluster.node(1).format(cluster.clusterId());
-            NodeProcess stranger = cluster.node(2);
+            NodeProcess foreignNode = cluster.node(2);
             String other = Command.script(DIST, "kafka-storage.sh", "random-uuid")
                     .run()
                     .ok()
                     .strip();
-            stranger.format(other);
+            foreignNode.format(other);
             cluster.node(101).start();
             cluster.node(1).start();
             cluster.awaitBrokers(1);
-            assertOneSentence(serve(stranger.config().file()), other, cluster.clusterId());
+            assertOneSentence(serve(foreignNode.config().file()), other, cluster.clusterId());
         }
     }
 
     @Test
-    void formattingAgainForAnotherClusterIsRefused() {
+    void formattingAgainForAnotherClusterIsRejected() {
         try (var cluster = ProcessCluster.formatted(ClusterSpec.combined("twice", 1), DIST)) {
             NodeConfig node = cluster.node(1).config();
             Result again = format(node.file(), cluster.clusterId());
@@ -111,7 +111,7 @@ final class StartErrorsIT {
     }
 
     @Test
-    void directoryThatCannotBeMadeIsNamed() throws IOException {
+    void directoryThatCannotBeCreatedIsNamed() throws IOException {
         Path file = Files.createTempFile("odradek", ".not-a-folder");
         try {
             String dir = file.resolve("data").toString();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.NodeProcess;
@@ -44,7 +44,7 @@ final class StreamsIT {
     private static final String APP = "streams-wordcount-";
     private static final String INPUT = "streams-plaintext-input";
     private static final String OUTPUT = "streams-wordcount-output";
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int KILLS = Integer.getInteger("streams.kills", 2);
     private static final int LINES = 500;
 
@@ -56,17 +56,17 @@ final class StreamsIT {
     }
 
     @Test
-    void wordsAreCountedAcrossARestart(@TempDir Path here) throws Exception {
+    void wordsAreCountedAcrossARestart(@TempDir Path workDir) throws Exception {
         cluster.createTopic(INPUT, 3, 3, Map.of());
         cluster.createTopic(OUTPUT, 1, 3, Map.of("cleanup.policy", "compact"));
         write("all streams lead to kafka\nhello kafka streams\njoin kafka summit\n");
-        try (Background demo = demo(here, "at_least_once")) {
+        try (BackgroundProcess demo = demo(workDir, "at_least_once")) {
             awaitCounts(Map.of("all", 1L, "kafka", 3L, "streams", 2L, "summit", 1L), demo);
         }
         write("hello again kafka\n");
         Map<String, Long> expected = new HashMap<>(Map.of("all", 1L, "kafka", 4L, "hello", 2L, "again", 1L));
         for (int kill = 0; kill < KILLS; kill++) {
-            try (Background demo = demo(here, "exactly_once_v2")) {
+            try (BackgroundProcess demo = demo(workDir, "exactly_once_v2")) {
                 awaitCounts(expected, demo);
                 write(lines(kill, expected));
                 if (kill % 2 == 0) {
@@ -80,10 +80,10 @@ final class StreamsIT {
                 }
             }
         }
-        try (Background demo = demo(here, "exactly_once_v2")) {
+        try (BackgroundProcess demo = demo(workDir, "exactly_once_v2")) {
             awaitCounts(expected, demo);
         }
-        goOnInAStreamsGroup(here, expected);
+        continueInAStreamsGroup(workDir, expected);
         Set<String> topics = cluster.admin().listTopics().names().get();
         assertTrue(topics.stream().anyMatch(t -> t.startsWith(APP) && t.endsWith("-repartition")), topics::toString);
         String changelog = topics.stream()
@@ -94,13 +94,13 @@ final class StreamsIT {
     }
 
     /** With the classic group's offsets, or the words would be counted again. */
-    private void goOnInAStreamsGroup(Path here, Map<String, Long> expected) throws Exception {
+    private void continueInAStreamsGroup(Path workDir, Map<String, Long> expected) throws Exception {
         Await.until(
                 "the classic group is empty",
-                PATIENCE,
+                TIMEOUT,
                 () -> group().groupState().equals(Optional.of(GroupState.EMPTY)));
         write(lines(KILLS, expected));
-        try (Background demo = demo(here, "exactly_once_v2", "group.protocol=streams")) {
+        try (BackgroundProcess demo = demo(workDir, "exactly_once_v2", "group.protocol=streams")) {
             awaitCounts(expected, demo);
         }
         assertEquals(Optional.of(GroupType.STREAMS), group().type());
@@ -128,19 +128,19 @@ final class StreamsIT {
 
     /** The program that readers of the manual begin with. */
     @Test
-    void theExampleCountsWhatIsTyped(@TempDir Path here) throws Exception {
+    void theExampleCountsWhatIsTyped(@TempDir Path workDir) throws Exception {
         List<String> command = List.of(
                 Command.currentJava(),
-                "-Djava.io.tmpdir=" + here,
+                "-Djava.io.tmpdir=" + workDir,
                 "-cp",
                 JARS + "/*",
                 Path.of("../deploy/examples/word-count/WordCount.java")
                         .toAbsolutePath()
                         .toString(),
                 cluster.bootstrap());
-        try (Background example = Background.start(command, here, Map.of(), here.resolve("example.out"))) {
+        try (BackgroundProcess example = BackgroundProcess.start(command, workDir, Map.of(), workDir.resolve("example.out"))) {
             example.input().append("To be, or not to be\n").flush();
-            Await.until("the words are counted", PATIENCE, () -> {
+            Await.until("the words are counted", TIMEOUT, () -> {
                 assertTrue(example.isAlive(), () -> "the example ended:\n" + example.output());
                 return example.output().lines().toList().containsAll(List.of("to 2", "be 2", "or 1", "not 1"));
             });
@@ -155,20 +155,20 @@ final class StreamsIT {
                 .ok();
     }
 
-    private Background demo(Path here, String guarantee) throws Exception {
-        return demo(here, guarantee, "session.timeout.ms=6000");
+    private BackgroundProcess demo(Path workDir, String guarantee) throws Exception {
+        return demo(workDir, guarantee, "session.timeout.ms=6000");
     }
 
-    private Background demo(Path here, String guarantee, String ofGroup) throws Exception {
-        Path config = here.resolve(guarantee + ".properties");
+    private BackgroundProcess demo(Path workDir, String guarantee, String groupSetting) throws Exception {
+        Path config = workDir.resolve(guarantee + ".properties");
         Files.writeString(config, """
                 bootstrap.servers=%s
                 state.dir=%s
                 %s
                 replication.factor=3
                 processing.guarantee=%s
-                """.formatted(cluster.bootstrap(), here.resolve("state"), ofGroup, guarantee));
-        return Background.start(
+                """.formatted(cluster.bootstrap(), workDir.resolve("state"), groupSetting, guarantee));
+        return BackgroundProcess.start(
                 List.of(
                         Command.currentJava(),
                         "-Xmx512m",
@@ -177,13 +177,13 @@ final class StreamsIT {
                         JARS + "/*",
                         "org.apache.kafka.streams.examples.wordcount.WordCountDemo",
                         config.toString()),
-                here,
+                workDir,
                 Map.of(),
-                here.resolve(guarantee + ".out"));
+                workDir.resolve(guarantee + ".out"));
     }
 
-    private void awaitCounts(Map<String, Long> expected, Background demo) {
-        Await.until("the counts " + expected, PATIENCE, () -> {
+    private void awaitCounts(Map<String, Long> expected, BackgroundProcess demo) {
+        Await.until("the counts " + expected, TIMEOUT, () -> {
             assertTrue(demo.isAlive(), () -> "the demo ended:\n" + demo.output());
             Map<String, Long> counts = new HashMap<>();
             for (var record :

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SideBySide
 final class StreamsJoinIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaStreams", "kafka-streams/target/libs"));
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String APP = "paid-orders";
     private static final int PARTITIONS = 3;
     private static final int ORDERS = 3_000;
@@ -69,10 +69,10 @@ final class StreamsJoinIT {
     }
 
     @Test
-    void ordersPaidInTimeAreJoinedAndCountedOnceThoughAnInstanceDies(@TempDir Path here) throws Exception {
-        try (Background one = instance(here.resolve("one"), "classic");
-                Background other = instance(here.resolve("other"), "classic")) {
-            Await.until("one holds the other's standby", PATIENCE, () -> {
+    void ordersPaidInTimeAreJoinedAndCountedOnceThoughAnInstanceDies(@TempDir Path workDir) throws Exception {
+        try (BackgroundProcess one = instance(workDir.resolve("one"), "classic");
+                BackgroundProcess other = instance(workDir.resolve("other"), "classic")) {
+            Await.until("one holds the other's standby", TIMEOUT, () -> {
                 assertTrue(one.isAlive() && other.isAlive(), () -> one.output() + other.output());
                 return (one.output() + other.output()).contains(HOLDS_STANDBY);
             });
@@ -82,20 +82,20 @@ final class StreamsJoinIT {
     }
 
     @Test
-    void inAStreamsGroupANewInstanceWarmsUpAndTakesOverWhenTheFirstDies(@TempDir Path here) throws Exception {
-        try (Background one = instance(here.resolve("one"), "streams")) {
-            Await.until("the first instance counts", PATIENCE, () -> {
+    void inAStreamsGroupANewInstanceWarmsUpAndTakesOverWhenTheFirstDies(@TempDir Path workDir) throws Exception {
+        try (BackgroundProcess one = instance(workDir.resolve("one"), "streams")) {
+            Await.until("the first instance counts", TIMEOUT, () -> {
                 assertTrue(one.isAlive(), one::output);
                 return !lastCounts().isEmpty();
             });
-            try (Background other = instance(here.resolve("other"), "streams")) {
-                Await.until("the second warms up", PATIENCE, () -> {
+            try (BackgroundProcess other = instance(workDir.resolve("other"), "streams")) {
+                Await.until("the second warms up", TIMEOUT, () -> {
                     assertTrue(other.isAlive(), other::output);
                     return assignments().anyMatch(it -> !it.warmupTasks().isEmpty());
                 });
                 Await.until(
                         "each runs half and stands by for the rest",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> assignments()
                                 .allMatch(it -> count(it.activeTasks()) == PARTITIONS
                                         && count(it.standbyTasks()) == PARTITIONS));
@@ -136,7 +136,7 @@ final class StreamsJoinIT {
                 counts.merge("c" + i % CUSTOMERS, 1L, Long::sum);
             }
         }
-        Await.until("all are counted", PATIENCE, () -> counts.equals(lastCounts()));
+        Await.until("all are counted", TIMEOUT, () -> counts.equals(lastCounts()));
         assertEquals(joined, timesJoined());
     }
 
@@ -145,11 +145,11 @@ final class StreamsJoinIT {
     }
 
     private void order(int from, int to) {
-        long began = System.currentTimeMillis() - Duration.ofMinutes(10).toMillis();
+        long baseTimeMs = System.currentTimeMillis() - Duration.ofMinutes(10).toMillis();
         var text = new StringSerializer();
         try (var producer = new KafkaProducer<>(cluster.client(Map.of()), text, text)) {
             for (int i = from; i < to; i++) {
-                long at = began + i * 100L;
+                long at = baseTimeMs + i * 100L;
                 long paidAt = at + (isPaidInTime(i) ? 5_000 : 20_000);
                 var _ = producer.send(new ProducerRecord<>("orders", null, at, "o" + i, "c" + i % CUSTOMERS));
                 var _ = producer.send(new ProducerRecord<>("payments", null, paidAt, "o" + i, "p" + i));
@@ -182,8 +182,8 @@ final class StreamsJoinIT {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private Background instance(Path here, String protocol) throws Exception {
-        Files.createDirectories(here);
+    private BackgroundProcess instance(Path workDir, String protocol) throws Exception {
+        Files.createDirectories(workDir);
         List<String> command = List.of(
                 Command.currentJava(),
                 "-Xmx512m",
@@ -192,8 +192,8 @@ final class StreamsJoinIT {
                 JARS + "/*",
                 Path.of("kafka-streams/PaidOrders.java").toAbsolutePath().toString(),
                 cluster.bootstrap(),
-                here.resolve("state").toString(),
+                workDir.resolve("state").toString(),
                 protocol);
-        return Background.start(command, here, Map.of(), here.resolve("out"));
+        return BackgroundProcess.start(command, workDir, Map.of(), workDir.resolve("out"));
     }
 }

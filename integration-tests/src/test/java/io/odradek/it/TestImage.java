@@ -26,7 +26,7 @@ public final class TestImage {
      * which would try to pull what it does not find.
      */
     public static synchronized void require() {
-        if (isThere()) {
+        if (isAvailable()) {
             return;
         }
         String message =
@@ -61,7 +61,7 @@ public final class TestImage {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
-    private static boolean isThere() {
+    private static boolean isAvailable() {
         try {
             if (Command.of("docker", "image", "inspect", NAME).run().status() == 0) {
                 return true;

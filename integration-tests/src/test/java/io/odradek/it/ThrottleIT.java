@@ -7,7 +7,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,13 +46,13 @@ final class ThrottleIT {
     private static final long RAISED = 60_000_000;
     private static final long MEASURED_NANOS = 5_000_000_000L;
     private static final long GAP_MAX_MS = 1_500;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path files;
 
     @Test
-    void aMoveKeepsToItsThrottleAndDisturbsNobody() throws Exception {
+    void reassignmentHonoursItsThrottleAndDoesNotDisturbOtherTopics() throws Exception {
         try (var cluster = ProcessCluster.start(ClusterSpec.combined("throttle", 3))) {
             List<Integer> ids = cluster.brokers().stream().map(n -> n.id()).toList();
             int from = ids.get(0);
@@ -68,15 +68,15 @@ final class ThrottleIT {
             cluster.createTopic(STEADY, 3, 3, Map.of("min.insync.replicas", "2"));
             fill(cluster);
             Path plan = plan(to);
-            List<Answers> answers;
-            long begun;
+            List<ProduceResults> results;
+            long startNanos;
             long ended;
             long readGapMs;
             try (var producer = new SteadyProducer(cluster.client(Map.of()), STEADY, 3, 50, 200);
                     var consumer = consumer(cluster)) {
-                Await.until("a few records", PATIENCE, () -> producer.acknowledged() > 300);
+                Await.until("a few records", TIMEOUT, () -> producer.acknowledged() > 300);
                 consumer.poll(Duration.ofSeconds(1));
-                begun = System.nanoTime();
+                startNanos = System.nanoTime();
                 String started = reassign(cluster, plan, "--execute", "--throttle", "" + RATE);
                 assertTrue(started.contains("limit was set to " + RATE + " B/s"), started);
                 readGapMs = measure(cluster, to, consumer);
@@ -85,7 +85,7 @@ final class ThrottleIT {
                 long left = (long) RECORDS * RECORD_BYTES - copied(cluster, to);
                 long raised = System.nanoTime();
                 reassign(cluster, plan, "--execute", "--additional", "--throttle", "" + RAISED);
-                Await.until("the move", PATIENCE, () -> !isMoving(cluster));
+                Await.until("the move", TIMEOUT, () -> !isMoving(cluster));
                 ended = System.nanoTime();
                 double leftSeconds = (ended - raised) / 1e9;
                 System.out.printf(
@@ -93,10 +93,10 @@ final class ThrottleIT {
                         RAISED / 1_000_000, left / 1e6, leftSeconds);
                 assertTrue(left > 10 * RATE, () -> "too little was left: " + left);
                 assertTrue(leftSeconds < left / 2.0 / RATE, "it did not speed up");
-                answers = producer.finish();
+                results = producer.finish();
             }
-            long sendGapMs = answers.stream()
-                    .mapToLong(a -> a.longestGapNanos(begun, ended) / 1_000_000)
+            long sendGapMs = results.stream()
+                    .mapToLong(a -> a.longestGapNanos(startNanos, ended) / 1_000_000)
                     .max()
                     .orElseThrow();
             System.out.printf(
@@ -144,16 +144,16 @@ final class ThrottleIT {
             throws Exception {
         consumer.poll(Duration.ofMillis(500));
         long copiedBefore = copied(cluster, to);
-        long begun = System.nanoTime();
-        long last = begun;
+        long startNanos = System.nanoTime();
+        long last = startNanos;
         long gap = 0;
-        while (System.nanoTime() - begun < MEASURED_NANOS) {
+        while (System.nanoTime() - startNanos < MEASURED_NANOS) {
             boolean some = !consumer.poll(Duration.ofMillis(100)).isEmpty();
             gap = Math.max(gap, System.nanoTime() - last);
             last = some ? System.nanoTime() : last;
         }
         long copied = copied(cluster, to) - copiedBefore;
-        double seconds = (System.nanoTime() - begun) / 1e9;
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
         double rate = copied / seconds;
         System.out.printf(
                 "ThrottleIT: %.1f MB in %.1f s are %.2f MB/s under a limit of %.2f MB/s%n",

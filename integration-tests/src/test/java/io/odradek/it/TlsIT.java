@@ -61,34 +61,34 @@ final class TlsIT {
     private static final String TOPIC = "sealed";
     private static final int LARGE = 600_000;
 
-    private final int known = Ports.freeTen();
-    private final int sealed = Ports.freeTen();
-    private final int console = Ports.freeTen();
+    private final int mtlsPortPrefix = Ports.freeTen();
+    private final int saslPortPrefix = Ports.freeTen();
+    private final int consolePortPrefix = Ports.freeTen();
     private final Certificates certificates;
-    private final Path nodes;
+    private final Path nodeKeystore;
     private final ProcessCluster cluster;
 
-    TlsIT(@TempDir Path folder) throws Exception {
-        certificates = Certificates.in(folder);
-        nodes = certificates.pem(certificates.sign("node", "CN=node,O=Odradek", "-1d", 30));
+    TlsIT(@TempDir Path directory) throws Exception {
+        certificates = Certificates.in(directory);
+        nodeKeystore = certificates.pem(certificates.sign("node", "CN=node,O=Odradek", "-1d", 30));
         cluster = ProcessCluster.start(ClusterSpec.combined("tls", 3)
                 .with(
                         "listeners",
                         "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},KNOWN://127.0.0.1:%d{node},SEALED://127.0.0.1:%d{node}"
-                                .formatted(known, sealed))
+                                .formatted(mtlsPortPrefix, saslPortPrefix))
                 .with(
                         "advertised.listeners",
                         "PLAINTEXT://127.0.0.1:{port},KNOWN://127.0.0.1:%d{node},SEALED://127.0.0.1:%d{node}"
-                                .formatted(known, sealed))
+                                .formatted(mtlsPortPrefix, saslPortPrefix))
                 .with(
                         "listener.security.protocol.map",
                         "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,KNOWN:SSL,SEALED:SASL_SSL")
                 .with("inter.broker.listener.name", "KNOWN")
-                .with("console.listener", "https://127.0.0.1:%d{node}".formatted(console))
+                .with("console.listener", "https://127.0.0.1:%d{node}".formatted(consolePortPrefix))
                 .with("ssl.keystore.type", "pem")
-                .with("ssl.keystore.location", nodes.toString())
+                .with("ssl.keystore.location", nodeKeystore.toString())
                 .with("ssl.truststore.type", "PEM")
-                .with("ssl.truststore.location", certificates.signer().toString())
+                .with("ssl.truststore.location", certificates.caCertificate().toString())
                 .with("listener.name.known.ssl.client.auth", "required")
                 .with("ssl.principal.mapping.rules", "RULE:CN=([^,]+),O=Odradek/$1/L, DEFAULT")
                 .with("sasl.enabled.mechanisms", "PLAIN")
@@ -99,7 +99,7 @@ final class TlsIT {
                 .with("super.users", "User:ANONYMOUS"));
     }
 
-    private static AclBinding annas(ResourceType type) {
+    private static AclBinding aclForAnna(ResourceType type) {
         return new AclBinding(
                 new ResourcePattern(type, TOPIC, PatternType.LITERAL),
                 new AccessControlEntry("User:anna", "*", AclOperation.ALL, AclPermissionType.ALLOW));
@@ -109,7 +109,7 @@ final class TlsIT {
     void createTopic() throws Exception {
         cluster.createTopic(TOPIC, 1, 3, Map.of("min.insync.replicas", "3"));
         cluster.admin()
-                .createAcls(List.of(annas(ResourceType.TOPIC), annas(ResourceType.TRANSACTIONAL_ID)))
+                .createAcls(List.of(aclForAnna(ResourceType.TOPIC), aclForAnna(ResourceType.TRANSACTIONAL_ID)))
                 .all()
                 .get();
     }
@@ -119,17 +119,17 @@ final class TlsIT {
         cluster.close();
     }
 
-    private Map<String, Object> client(int ports, Map<String, Object> more) {
+    private Map<String, Object> client(int portPrefix, Map<String, Object> more) {
         var settings = new HashMap<String, Object>(more);
-        settings.put("bootstrap.servers", "127.0.0.1:%d1,127.0.0.1:%d2".formatted(ports, ports));
+        settings.put("bootstrap.servers", "127.0.0.1:%d1,127.0.0.1:%d2".formatted(portPrefix, portPrefix));
         settings.put("ssl.truststore.type", "PEM");
-        settings.put("ssl.truststore.location", certificates.signer().toString());
+        settings.put("ssl.truststore.location", certificates.caCertificate().toString());
         return settings;
     }
 
     private Map<String, Object> byPassword() {
         return client(
-                sealed,
+                saslPortPrefix,
                 Map.of(
                         "security.protocol",
                         "SASL_SSL",
@@ -141,7 +141,7 @@ final class TlsIT {
 
     private Map<String, Object> byCertificate(Path store) {
         return client(
-                known,
+                mtlsPortPrefix,
                 Map.of(
                         "security.protocol",
                         "SSL",
@@ -173,26 +173,26 @@ final class TlsIT {
     }
 
     @Test
-    void whoKnowsThePasswordWritesAndReads() throws Exception {
+    void clientWithAPasswordWritesAndReads() throws Exception {
         writeAndRead(byPassword());
     }
 
     /** What a broker unpacks for an old client comes from its memory, not from the file. */
     @Test
     void anOldClientReadsToo() {
-        DebianClients.roundTripInPython("127.0.0.1:%d1".formatted(sealed), TOPIC, """
+        DebianClients.roundTripInPython("127.0.0.1:%d1".formatted(saslPortPrefix), TOPIC, """
                 {"api_version": [0, 10, 1], "security_protocol": "SASL_SSL", "ssl_cafile": "%s", "sasl_mechanism": "PLAIN",
-                 "sasl_plain_username": "anna", "sasl_plain_password": "a"}""".formatted(certificates.signer()));
+                 "sasl_plain_username": "anna", "sasl_plain_password": "a"}""".formatted(certificates.caCertificate()));
     }
 
     @Test
-    void aCertificateSaysWhoItsOwnerIs() throws Exception {
+    void certificateDeterminesThePrincipal() throws Exception {
         writeAndRead(byCertificate(certificates.sign("anna", "CN=Anna,O=Odradek", "-1d", 30)));
     }
 
     /** Leaders ask the coordinator, and that has them write markers: brokers need no ACLs for it. */
     @Test
-    void transactionsNeedNoRightsOfBrokers() throws Exception {
+    void transactionsNeedNoBrokerAcls() throws Exception {
         var bytes = new ByteArraySerializer();
         Map<String, Object> settings = byPassword();
         settings.put("transactional.id", TOPIC);
@@ -212,7 +212,7 @@ final class TlsIT {
     }
 
     @Test
-    void anExpiredCertificateIsRefused() {
+    void expiredCertificateIsRejected() {
         Path expired = certificates.sign("late", "CN=late", "-9d", 3);
         try (Admin admin = Admin.create(byCertificate(expired))) {
             var failure = assertThrows(
@@ -223,8 +223,8 @@ final class TlsIT {
 
     /** What it said is not for the log. */
     @Test
-    void whoDoesNotSpeakTlsIsClosedWithASentence() throws Exception {
-        try (var plain = new RawConnection(Integer.parseInt(sealed + "1"))) {
+    void plaintextClientIsDisconnectedWithOneLogLine() throws Exception {
+        try (var plain = new RawConnection(Integer.parseInt(saslPortPrefix + "1"))) {
             assertThrows(
                     IOException.class,
                     () -> plain.call((short) 0, new ApiVersionsRequestData(), new ApiVersionsResponseData()));
@@ -243,11 +243,11 @@ final class TlsIT {
         String listed = Command.of(
                         DebianClients.KCAT,
                         "-b",
-                        "127.0.0.1:%d1".formatted(sealed),
+                        "127.0.0.1:%d1".formatted(saslPortPrefix),
                         "-X",
                         "security.protocol=SASL_SSL",
                         "-X",
-                        "ssl.ca.location=" + certificates.signer(),
+                        "ssl.ca.location=" + certificates.caCertificate(),
                         "-X",
                         "sasl.mechanism=PLAIN",
                         "-X",
@@ -262,7 +262,7 @@ final class TlsIT {
     }
 
     private Path protocolOnly(String protocol) throws IOException {
-        return Files.writeString(certificates.folder().resolve(protocol + ".cnf"), """
+        return Files.writeString(certificates.directory().resolve(protocol + ".cnf"), """
                 openssl_conf = all
                 [all]
                 ssl_conf = ssl
@@ -276,35 +276,35 @@ final class TlsIT {
 
     /** Within the ten seconds that the documentation names, and some to spare. */
     @Test
-    void anExchangedCertificateIsTakenUpWithoutARestart() throws Exception {
-        BigInteger before = shownNumber(sealed);
+    void rotatedCertificateIsLoadedWithoutARestart() throws Exception {
+        BigInteger before = certificateSerial(saslPortPrefix);
         Await.until(
                 "the console",
                 Duration.ofSeconds(30),
-                () -> shownNumber(console).equals(before));
+                () -> certificateSerial(consolePortPrefix).equals(before));
         Path newer = certificates.pem(certificates.sign("newer", "CN=node,O=Odradek", "-1d", 30));
-        Files.move(newer, nodes, StandardCopyOption.ATOMIC_MOVE);
-        for (int ports : List.of(sealed, console)) {
+        Files.move(newer, nodeKeystore, StandardCopyOption.ATOMIC_MOVE);
+        for (int portPrefix : List.of(saslPortPrefix, consolePortPrefix)) {
             Await.until(
-                    "the new certificate is shown at " + ports + "1",
+                    "the new certificate is shown at " + portPrefix + "1",
                     Duration.ofSeconds(30),
-                    () -> !shownNumber(ports).equals(before));
+                    () -> !certificateSerial(portPrefix).equals(before));
         }
     }
 
     /** Of the certificate that a client gets to see. */
-    private BigInteger shownNumber(int ports) throws Exception {
+    private BigInteger certificateSerial(int portPrefix) throws Exception {
         var context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new Anybody()}, null);
+        context.init(null, new TrustManager[] {new TrustAllManager()}, null);
         try (var socket = (SSLSocket) context.getSocketFactory()
-                .createSocket(InetAddress.getLoopbackAddress(), Integer.parseInt(ports + "1"))) {
+                .createSocket(InetAddress.getLoopbackAddress(), Integer.parseInt(portPrefix + "1"))) {
             socket.startHandshake();
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
         }
     }
 
     /** Only looks. */
-    private static final class Anybody implements X509TrustManager {
+    private static final class TrustAllManager implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

@@ -16,7 +16,7 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
     static final String ISSUER = "issuer";
 
     /** Short, so that a client needs many. */
-    private static final Duration LIFE = Duration.ofSeconds(5);
+    private static final Duration TOKEN_LIFETIME = Duration.ofSeconds(5);
 
     private Map<String, ?> settings = Map.of();
 
@@ -27,11 +27,11 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
 
     @Override
     public void handle(Callback[] callbacks) {
-        SignedTokens issuer = (SignedTokens) settings.get(ISSUER);
+        JwtIssuer issuer = (JwtIssuer) settings.get(ISSUER);
         for (Callback callback : callbacks) {
-            if (callback instanceof OAuthBearerTokenCallback wanted && issuer != null) {
+            if (callback instanceof OAuthBearerTokenCallback tokenCallback && issuer != null) {
                 long now = System.currentTimeMillis();
-                wanted.token(new Token(issuer.token("anna", "odradek", LIFE), now, now + LIFE.toMillis()));
+                tokenCallback.token(new Token(issuer.token("anna", "odradek", TOKEN_LIFETIME), now, now + TOKEN_LIFETIME.toMillis()));
             }
         }
     }

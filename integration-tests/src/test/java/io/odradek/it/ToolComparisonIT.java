@@ -3,7 +3,7 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.ToolAnswer.Likeness;
+import io.odradek.it.ToolOutput.Similarity;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Ports;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ToolComparisonIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
     private static final Path RESOURCES = Path.of("src/test/resources");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern ARGUMENT = Pattern.compile("\\s+");
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
@@ -69,23 +69,23 @@ final class ToolComparisonIT {
             tool("latency", "org.apache.kafka.tools.EndToEndLatency", "perf.EndToEndLatencyCommand"));
 
     /** Those of the listener that asks who speaks, but for their last digit, which is the node's id. */
-    private final int ports = Ports.freeTen();
+    private final int portPrefix = Ports.freeTen();
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private static Map.Entry<String, List<String>> tool(String name, String apache, String ours) {
         return Map.entry(name, List.of(apache, "io.odradek.tools." + ours));
     }
 
     /** One line of the file. */
-    private record Situation(String line, Likeness expected, boolean settle, String tool, String args) {
+    private record Situation(String line, Similarity expected, boolean settle, String tool, String args) {
         static Situation parse(String line) {
             String[] parts = line.split("\\s+", 3);
             boolean settle = parts[0].equals("wait");
             return new Situation(
                     line,
-                    settle ? Likeness.SAME : Likeness.valueOf(parts[0].toUpperCase(Locale.ROOT)),
+                    settle ? Similarity.SAME : Similarity.valueOf(parts[0].toUpperCase(Locale.ROOT)),
                     settle,
                     parts[1],
                     parts.length < 3 ? "" : parts[2]);
@@ -101,18 +101,18 @@ final class ToolComparisonIT {
     }
 
     @Test
-    void ourCommandsSayWhatApachesSay() throws IOException {
+    void ourToolsMatchApacheKafkasOutput() throws IOException {
         List<Situation> situations = situations("tool-situations.txt");
-        List<ToolAnswer> theirs;
-        List<ToolAnswer> ours;
+        List<ToolOutput> theirs;
+        List<ToolOutput> ours;
         var spec = ClusterSpec.combined("tool-words", 3)
                 .with("authorizer.class.name", AUTHORIZER)
                 .with("authorizer.audit.only", "true")
                 .with(
                         "listeners",
                         "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},SHY://127.0.0.1:%d{node}"
-                                .formatted(ports))
-                .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(ports))
+                                .formatted(portPrefix))
+                .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(portPrefix))
                 .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SHY:SASL_PLAINTEXT")
                 .with("inter.broker.listener.name", "PLAINTEXT")
                 .with("listener.name.shy.sasl.enabled.mechanisms", "PLAIN")
@@ -129,9 +129,9 @@ final class ToolComparisonIT {
 
     /** On one node, so that both sides' groups have the same coordinator. */
     @Test
-    void ourCommandsForShareAndStreamsGroupsSayWhatApachesSay() throws Exception {
+    void ourShareAndStreamsGroupToolsMatchApacheKafkasOutput() throws Exception {
         List<Situation> situations = situations("group-tool-situations.txt");
-        List<List<ToolAnswer>> answers = new ArrayList<>();
+        List<List<ToolOutput>> outputs = new ArrayList<>();
         var spec = ClusterSpec.combined("group-tool-words", 1)
                 .with("offsets.topic.replication.factor", "1")
                 .with("share.coordinator.state.topic.replication.factor", "1")
@@ -140,34 +140,34 @@ final class ToolComparisonIT {
         try (var cluster = ProcessCluster.start(spec)) {
             List<String> jars = List.of(JARS + "/*", cluster.distribution().home() + "/libs/*");
             for (int side = 0; side < jars.size(); side++) {
-                try (var _ = new ToolGroups(cluster.node(1).config().kafkaPort(), own(side))) {
-                    answers.add(run(cluster, situations, side, jars.get(side)));
+                try (var _ = new ToolGroups(cluster.node(1).config().kafkaPort(), suffix(side))) {
+                    outputs.add(run(cluster, situations, side, jars.get(side)));
                 }
             }
         }
-        compare(situations, answers.getFirst(), answers.getLast());
+        compare(situations, outputs.getFirst(), outputs.getLast());
     }
 
-    private static void compare(List<Situation> situations, List<ToolAnswer> theirs, List<ToolAnswer> ours) {
+    private static void compare(List<Situation> situations, List<ToolOutput> theirs, List<ToolOutput> ours) {
         assertEquals(situations.size(), theirs.size());
         assertEquals(situations.size(), ours.size());
-        List<String> worse = new ArrayList<>();
+        List<String> mismatches = new ArrayList<>();
         for (int i = 0; i < situations.size(); i++) {
-            Likeness found = ToolAnswer.likeness(theirs.get(i), ours.get(i));
+            Similarity found = ToolOutput.similarity(theirs.get(i), ours.get(i));
             if (found.compareTo(situations.get(i).expected()) < 0) {
-                worse.add("%s%n  is alike in %s only%n  Apache: %s%n  ours: %s"
+                mismatches.add("%s%n  is alike in %s only%n  Apache: %s%n  ours: %s"
                         .formatted(situations.get(i).line(), found, theirs.get(i), ours.get(i)));
             }
         }
-        System.out.println(situations.size() + " situations, " + worse.size() + " unlike");
-        assertTrue(worse.isEmpty(), () -> String.join(System.lineSeparator(), worse));
+        System.out.println(situations.size() + " situations, " + mismatches.size() + " unlike");
+        assertTrue(mismatches.isEmpty(), () -> String.join(System.lineSeparator(), mismatches));
     }
 
-    private List<ToolAnswer> run(ProcessCluster cluster, List<Situation> situations, int side, String jars)
+    private List<ToolOutput> run(ProcessCluster cluster, List<Situation> situations, int side, String jars)
             throws IOException {
-        String own = own(side);
-        Path files = Files.createDirectory(folder.resolve("files" + side));
-        ToolFiles.write(files, own);
+        String suffix = suffix(side);
+        Path files = Files.createDirectory(directory.resolve("files" + side));
+        ToolFiles.write(files, suffix);
         List<String> lines = new ArrayList<>();
         for (Situation situation : situations) {
             String args = situation
@@ -175,27 +175,27 @@ final class ToolComparisonIT {
                     .replace("$B", "--bootstrap-server " + cluster.bootstrap())
                     .replace(
                             "$S",
-                            "--bootstrap-server 127.0.0.1:%d1 --command-config $D/anna.properties".formatted(ports))
+                            "--bootstrap-server 127.0.0.1:%d1 --command-config $D/anna.properties".formatted(portPrefix))
                     .replace("$D", files.toString())
-                    .replace("@", own)
+                    .replace("@", suffix)
                     .strip();
             lines.add((situation.settle() ? "?" : "")
                     + Objects.requireNonNull(TOOLS.get(situation.tool()), situation.line())
                             .get(side));
             lines.add(ARGUMENT.matcher(args).replaceAll("\u001f"));
         }
-        Path in = Files.write(folder.resolve("in" + side), lines);
-        Path out = folder.resolve("out" + side);
+        Path in = Files.write(directory.resolve("in" + side), lines);
+        Path out = directory.resolve("out" + side);
         Command.java(List.of(jars, classes()), ToolRunner.class.getName(), in.toString(), out.toString())
                 .environment(Map.of("JAVA_TOOL_OPTIONS", "-Dorg.apache.logging.log4j.level=OFF"))
-                .within(PATIENCE)
+                .within(TIMEOUT)
                 .run()
                 .ok();
-        return ToolAnswer.read(Files.readString(out), own, files.toString());
+        return ToolOutput.read(Files.readString(out), suffix, files.toString());
     }
 
     /** As long as each other, that columns are as wide; nothing else ends so. */
-    private static String own(int side) {
+    private static String suffix(int side) {
         return side == 0 ? "zA" : "zO";
     }
 

@@ -16,46 +16,46 @@ final class ToolFiles {
     private ToolFiles() {}
 
     /**
-     * @param own ends the names of this side's topics
+     * @param suffix ends the names of this side's topics
      */
-    static void write(Path folder, String own) throws IOException {
-        String wool = "wool" + own;
-        String silk = "silk" + own;
-        String nobody = "nobody" + own;
+    static void write(Path directory, String suffix) throws IOException {
+        String wool = "wool" + suffix;
+        String silk = "silk" + suffix;
+        String nobody = "nobody" + suffix;
         Map<String, String> files = new TreeMap<>();
         files.put("add.properties", "retention.ms=2000\nmin.insync.replicas=2\n");
-        files.put("elect.json", plan(at(wool, 0), at(wool, 1)));
-        files.put("twice.json", plan(at(wool, 0), at(wool, 0)));
+        files.put("elect.json", plan(partitionJson(wool, 0), partitionJson(wool, 1)));
+        files.put("twice.json", plan(partitionJson(wool, 0), partitionJson(wool, 0)));
         files.put("empty.json", plan());
         files.put("broken.json", "{\"partitions\": [");
         files.put("topics.json", topic(silk));
         files.put("notopics.json", topic(nobody));
-        files.put("move.json", plan(at(silk, 0, 2, 3), at(silk, 1, 3, 1)));
-        files.put("back.json", plan(at(silk, 0, 1, 2), at(silk, 1, 2, 3)));
-        files.put("unknown-broker.json", plan(at(wool, 0, 1, 2, 9)));
-        files.put("unknown-topic.json", plan(at(nobody, 0, 1, 2)));
-        files.put("unknown-partition.json", plan(at(wool, 99, 1, 2)));
-        files.put("double-replica.json", plan(at(wool, 0, 1, 1, 2)));
-        files.put("double-partition.json", plan(at(wool, 0, 1, 2, 3), at(wool, 0, 3, 2, 1)));
+        files.put("move.json", plan(partitionJson(silk, 0, 2, 3), partitionJson(silk, 1, 3, 1)));
+        files.put("back.json", plan(partitionJson(silk, 0, 1, 2), partitionJson(silk, 1, 2, 3)));
+        files.put("unknown-broker.json", plan(partitionJson(wool, 0, 1, 2, 9)));
+        files.put("unknown-topic.json", plan(partitionJson(nobody, 0, 1, 2)));
+        files.put("unknown-partition.json", plan(partitionJson(wool, 99, 1, 2)));
+        files.put("double-replica.json", plan(partitionJson(wool, 0, 1, 1, 2)));
+        files.put("double-partition.json", plan(partitionJson(wool, 0, 1, 2, 3), partitionJson(wool, 0, 3, 2, 1)));
         files.put("no-replicas.json", plan("{\"topic\":\"" + wool + "\",\"partition\":0,\"replicas\":[]}"));
-        files.put("dirs.json", plan(at(wool, 0, 1, 2).replace("\"any\",", "")));
-        files.put("fewer.json", plan(at(wool, 0, 1, 2)));
-        files.put("version9.json", plan(at(wool, 0, 1, 2)).replace("\"version\":1", "\"version\":9"));
-        files.put("offsets.csv", "yarn%s,0,4\nyarn%s,1,0\n".formatted(own, own));
-        files.put("anna.properties", anna());
+        files.put("dirs.json", plan(partitionJson(wool, 0, 1, 2).replace("\"any\",", "")));
+        files.put("fewer.json", plan(partitionJson(wool, 0, 1, 2)));
+        files.put("version9.json", plan(partitionJson(wool, 0, 1, 2)).replace("\"version\":1", "\"version\":9"));
+        files.put("offsets.csv", "yarn%s,0,4\nyarn%s,1,0\n".formatted(suffix, suffix));
+        files.put("anna.properties", clientProperties());
         files.put("broker.properties", "process.roles=broker\nnode.id=9\n");
-        files.put("controller.properties", node("controller", folder.resolve("nodata")));
-        files.put("unformatted.properties", node("broker,controller", folder.resolve("data")));
+        files.put("controller.properties", node("controller", directory.resolve("nodata")));
+        files.put("unformatted.properties", node("broker,controller", directory.resolve("data")));
         for (Map.Entry<String, String> file : files.entrySet()) {
-            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
         }
         byte[] segment = new byte[segment().remaining()];
         segment().get(segment);
-        Files.write(folder.resolve("00000000000000000000.log"), segment);
+        Files.write(directory.resolve("00000000000000000000.log"), segment);
     }
 
     /** How she authenticates. */
-    private static String anna() {
+    private static String clientProperties() {
         return """
         security.protocol=SASL_PLAINTEXT
         sasl.mechanism=PLAIN
@@ -83,7 +83,7 @@ final class ToolFiles {
         return "{\"version\":1,\"topics\":[{\"topic\":\"" + name + "\"}]}";
     }
 
-    private static String at(String topic, int partition, int... replicas) {
+    private static String partitionJson(String topic, int partition, int... replicas) {
         String where = "{\"topic\":\"%s\",\"partition\":%d".formatted(topic, partition);
         if (replicas.length == 0) {
             return where + "}";

@@ -37,22 +37,22 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * nothing but send heartbeats, so that their names and offsets are the same in every run.
  */
 final class ToolGroups implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int LEAVING = -1;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int LEAVE_EPOCH = -1;
 
-    private final ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledExecutorService heartbeatExecutor = Executors.newSingleThreadScheduledExecutor();
     private final List<Member> members = new ArrayList<>();
     private final RawConnection node;
     private final Admin admin;
     private final String yarn;
 
-    /** @param own ends the names of this side's topics and groups */
-    ToolGroups(int port, String own) throws Exception {
+    /** @param suffix ends the names of this side's topics and groups */
+    ToolGroups(int port, String suffix) throws Exception {
         Map<String, Object> client = Map.of("bootstrap.servers", "127.0.0.1:" + port);
         node = new RawConnection(port);
         admin = Admin.create(client);
-        yarn = "yarn" + own;
-        admin.createTopics(List.of(new NewTopic(yarn, 2, (short) 1), new NewTopic("felt" + own, 1, (short) 1)))
+        yarn = "yarn" + suffix;
+        admin.createTopics(List.of(new NewTopic(yarn, 2, (short) 1), new NewTopic("felt" + suffix, 1, (short) 1)))
                 .all()
                 .get();
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
@@ -60,26 +60,26 @@ final class ToolGroups implements AutoCloseable {
                 producer.send(new ProducerRecord<>(yarn, i % 2, "k" + i, "v" + i))
                         .get();
             }
-            producer.send(new ProducerRecord<>("felt" + own, "v")).get();
+            producer.send(new ProducerRecord<>("felt" + suffix, "v")).get();
         }
-        commit("plain" + own);
+        commit("plain" + suffix);
         for (String group : List.of("queue", "spare", "idle", "read", "timed")) {
-            admin.alterShareGroupOffsets(group + own, Map.of(partition(0), 1L, partition(1), 2L))
+            admin.alterShareGroupOffsets(group + suffix, Map.of(partition(0), 1L, partition(1), 2L))
                     .all()
                     .get();
         }
-        members.add(settled(new Sharer("busy" + own)));
-        members.add(settled(new Streamer("live" + own)));
+        members.add(awaitAssignment(new ShareMember("busy" + suffix)));
+        members.add(awaitAssignment(new StreamsMember("live" + suffix)));
         for (String group : List.of("app", "old", "gone")) {
-            settled(new Streamer(group + own)).leave();
-            commit(group + own);
+            awaitAssignment(new StreamsMember(group + suffix)).leave();
+            commit(group + suffix);
         }
-        var repartition = new TopicPartition("gone" + own + "-words-repartition", 0);
-        admin.alterConsumerGroupOffsets("gone" + own, Map.of(repartition, new OffsetAndMetadata(0)))
+        var repartition = new TopicPartition("gone" + suffix + "-words-repartition", 0);
+        admin.alterConsumerGroupOffsets("gone" + suffix, Map.of(repartition, new OffsetAndMetadata(0)))
                 .all()
                 .get();
         members.forEach(member -> {
-            var _ = heart.scheduleWithFixedDelay(member::beat, 1, 1, TimeUnit.SECONDS);
+            var _ = heartbeatExecutor.scheduleWithFixedDelay(member::heartbeat, 1, 1, TimeUnit.SECONDS);
         });
     }
 
@@ -92,16 +92,16 @@ final class ToolGroups implements AutoCloseable {
         admin.alterConsumerGroupOffsets(group, offsets).all().get();
     }
 
-    private static Member settled(Member member) {
-        Await.until("a member has its assignment", PATIENCE, member::beat);
-        member.beat();
+    private static Member awaitAssignment(Member member) {
+        Await.until("a member has its assignment", TIMEOUT, member::heartbeat);
+        member.heartbeat();
         return member;
     }
 
     /** Leaves no group and no topic behind for the other side to list. */
     @Override
     public void close() throws IOException {
-        heart.close();
+        heartbeatExecutor.close();
         try (node;
                 admin) {
             members.forEach(Member::leave);
@@ -127,15 +127,15 @@ final class ToolGroups implements AutoCloseable {
 
     private sealed interface Member {
         /** Whether it has been given something to do. */
-        boolean beat();
+        boolean heartbeat();
 
         void leave();
     }
 
-    private final class Sharer implements Member {
+    private final class ShareMember implements Member {
         private final ShareGroupHeartbeatRequestData request;
 
-        Sharer(String group) {
+        ShareMember(String group) {
             request = new ShareGroupHeartbeatRequestData()
                     .setGroupId(group)
                     .setMemberId("sharer")
@@ -143,26 +143,26 @@ final class ToolGroups implements AutoCloseable {
         }
 
         @Override
-        public boolean beat() {
-            var answer = call(1, request, new ShareGroupHeartbeatResponseData());
-            Errors.forCode(answer.errorCode()).maybeThrow();
-            request.setMemberEpoch(answer.memberEpoch());
-            return answer.assignment() != null
-                    && !answer.assignment().topicPartitions().isEmpty();
+        public boolean heartbeat() {
+            var response = call(1, request, new ShareGroupHeartbeatResponseData());
+            Errors.forCode(response.errorCode()).maybeThrow();
+            request.setMemberEpoch(response.memberEpoch());
+            return response.assignment() != null
+                    && !response.assignment().topicPartitions().isEmpty();
         }
 
         @Override
         public void leave() {
-            request.setMemberEpoch(LEAVING);
-            beat();
+            request.setMemberEpoch(LEAVE_EPOCH);
+            heartbeat();
         }
     }
 
     /** Of an application that repartitions what it reads, and counts it. */
-    private final class Streamer implements Member {
+    private final class StreamsMember implements Member {
         private final StreamsGroupHeartbeatRequestData request;
 
-        Streamer(String group) {
+        StreamsMember(String group) {
             String repartition = group + "-words-repartition";
             var reading = new Subtopology()
                     .setSubtopologyId("0")
@@ -176,7 +176,7 @@ final class ToolGroups implements AutoCloseable {
                     .setGroupId(group)
                     .setMemberId("streamer")
                     .setProcessId("process")
-                    .setRebalanceTimeoutMs((int) PATIENCE.toMillis())
+                    .setRebalanceTimeoutMs((int) TIMEOUT.toMillis())
                     .setTopology(new Topology().setSubtopologies(List.of(reading, counting)))
                     .setActiveTasks(List.of())
                     .setStandbyTasks(List.of())
@@ -184,12 +184,12 @@ final class ToolGroups implements AutoCloseable {
         }
 
         @Override
-        public boolean beat() {
-            var answer = call(0, request, new StreamsGroupHeartbeatResponseData());
-            Errors.forCode(answer.errorCode()).maybeThrow();
-            request.setMemberEpoch(answer.memberEpoch()).setTopology(null);
-            if (answer.activeTasks() != null) {
-                request.setActiveTasks(answer.activeTasks().stream()
+        public boolean heartbeat() {
+            var response = call(0, request, new StreamsGroupHeartbeatResponseData());
+            Errors.forCode(response.errorCode()).maybeThrow();
+            request.setMemberEpoch(response.memberEpoch()).setTopology(null);
+            if (response.activeTasks() != null) {
+                request.setActiveTasks(response.activeTasks().stream()
                         .map(tasks -> new TaskIds()
                                 .setSubtopologyId(tasks.subtopologyId())
                                 .setPartitions(tasks.partitions()))
@@ -200,8 +200,8 @@ final class ToolGroups implements AutoCloseable {
 
         @Override
         public void leave() {
-            request.setMemberEpoch(LEAVING);
-            beat();
+            request.setMemberEpoch(LEAVE_EPOCH);
+            heartbeat();
         }
     }
 }

@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
  * mark before it is run again until it says that no partition moves.
  */
 final class ToolRunner {
-    private static final long PATIENCE_SECONDS = 40;
-    private static final int TOO_LONG = -1;
-    private static final String SETTLED = "No partition reassignments found.";
+    private static final long TIMEOUT_SECONDS = 40;
+    private static final int TIMED_OUT = -1;
+    private static final String NO_REASSIGNMENTS = "No partition reassignments found.";
     private static final int ROUNDS_MAX = 100;
     private static final long ROUND_MS = 100;
     private static final String LAUNCHER = "io.odradek.tools.cli.Launcher";
@@ -35,22 +35,22 @@ final class ToolRunner {
 
     public static void main(String[] args) throws Exception {
         List<String> lines = Files.readAllLines(Path.of(args[0]));
-        var answers = new StringBuilder();
+        var outputs = new StringBuilder();
         for (int i = 0; i + 1 < lines.size(); i += 2) {
             String arguments = lines.get(i + 1);
             String[] each = arguments.isEmpty() ? new String[0] : arguments.split("\u001f", -1);
             String tool = lines.get(i);
-            String answer = run(tool.replace("?", ""), each);
-            for (int more = 0; tool.startsWith("?") && !answer.contains(SETTLED); more++) {
+            String output = run(tool.replace("?", ""), each);
+            for (int more = 0; tool.startsWith("?") && !output.contains(NO_REASSIGNMENTS); more++) {
                 if (more == ROUNDS_MAX) {
-                    throw new IllegalStateException("partitions move without end: " + answer);
+                    throw new IllegalStateException("partitions move without end: " + output);
                 }
                 Thread.sleep(ROUND_MS);
-                answer = run(tool.replace("?", ""), each);
+                output = run(tool.replace("?", ""), each);
             }
-            answers.append(answer);
+            outputs.append(output);
         }
-        Files.writeString(Path.of(args[1]), answers);
+        Files.writeString(Path.of(args[1]), outputs);
         Runtime.getRuntime().halt(0);
     }
 
@@ -70,13 +70,13 @@ final class ToolRunner {
             System.setOut(realOut);
             System.setErr(realErr);
         }
-        String said = out.toString(StandardCharsets.UTF_8);
-        String complained = err.toString(StandardCharsets.UTF_8);
-        return "%d %d %d%n%s%s%n".formatted(status, said.length(), complained.length(), said, complained);
+        String stdout = out.toString(StandardCharsets.UTF_8);
+        String stderr = err.toString(StandardCharsets.UTF_8);
+        return "%d %d %d%n%s%s%n".formatted(status, stdout.length(), stderr.length(), stdout, stderr);
     }
 
     /** As its main would, but for the end of the process. */
-    private static int ours(String tool, String... args) throws ReflectiveOperationException {
+    private static int runOurTool(String tool, String... args) throws ReflectiveOperationException {
         Constructor<?> command = Class.forName(tool).getDeclaredConstructor();
         String[] given = args;
         if (tool.endsWith(".ConfigsCommand")) {
@@ -96,18 +96,18 @@ final class ToolRunner {
     }
 
     /** Whoever asks for the end of the process is not heard of again; the others get none. */
-    private static void deafen(SynchronousQueue<Integer> end) throws ReflectiveOperationException {
+    private static void interceptExit(SynchronousQueue<Integer> exitStatus) throws ReflectiveOperationException {
         Class<?> exit = Class.forName("org.apache.kafka.common.utils.internals.Exit");
         Class<?> procedure = Class.forName("org.apache.kafka.common.utils.internals.Exit$Procedure");
         Object stop = Proxy.newProxyInstance(procedure.getClassLoader(), new Class<?>[] {procedure}, (_, _, with) -> {
-            end.put((Integer) with[0]);
+            exitStatus.put((Integer) with[0]);
             new CountDownLatch(1).await();
             return null;
         });
         exit.getMethod("setExitProcedure", procedure).invoke(null, stop);
     }
 
-    private static int apaches(String tool, String... args) throws ReflectiveOperationException {
+    private static int runApacheTool(String tool, String... args) throws ReflectiveOperationException {
         try {
             Class.forName(tool).getMethod("main", String[].class).invoke(null, (Object) args);
             return 0;
@@ -118,19 +118,19 @@ final class ToolRunner {
     }
 
     private static int status(String tool, String... args) throws Exception {
-        var end = new SynchronousQueue<Integer>();
+        var exitStatus = new SynchronousQueue<Integer>();
         boolean ours = tool.startsWith("io.odradek");
         if (!ours) {
-            deafen(end);
+            interceptExit(exitStatus);
         }
         Thread.ofPlatform().daemon().start(() -> {
             try {
-                end.put(ours ? ours(tool, args) : apaches(tool, args));
+                exitStatus.put(ours ? runOurTool(tool, args) : runApacheTool(tool, args));
             } catch (ReflectiveOperationException | InterruptedException e) {
                 throw new IllegalStateException(tool, e);
             }
         });
-        Integer status = end.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        return status == null ? TOO_LONG : status;
+        Integer status = exitStatus.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return status == null ? TIMED_OUT : status;
     }
 }

@@ -86,7 +86,7 @@ final class ToolsIT {
     }
 
     @Test
-    void whatTheConsoleProducerReadsTheConsoleConsumerPrints() {
+    void consoleConsumerPrintsTheConsoleProducersInput() {
         tools.topics("--create", "--topic", "lines", "--partitions", "3", "--replication-factor", "3")
                 .ok();
         String input = IntStream.range(0, 500)

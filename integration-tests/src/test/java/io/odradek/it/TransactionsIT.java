@@ -45,7 +45,7 @@ final class TransactionsIT {
     private static final int RECORDS = 12_000;
     private static final int KEYS = 50;
     private static final int PARTITIONS = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("transactions", 3));
     private final AtomicInteger copied = new AtomicInteger();
@@ -69,13 +69,13 @@ final class TransactionsIT {
         List<Thread> copiers = List.of(copier("a"), copier("b"));
         for (NodeProcess node : cluster.nodes()) {
             int before = copied.get();
-            Await.until("some records are copied", PATIENCE, () -> copied.get() >= Math.min(RECORDS, before + 1500));
+            Await.until("some records are copied", TIMEOUT, () -> copied.get() >= Math.min(RECORDS, before + 1500));
             node.kill();
-            Await.until("others go on", PATIENCE, () -> copied.get() >= Math.min(RECORDS, before + 2500));
+            Await.until("others go on", TIMEOUT, () -> copied.get() >= Math.min(RECORDS, before + 2500));
             node.start();
-            cluster.awaitInSync("yarn", 3, PATIENCE);
+            cluster.awaitInSync("yarn", 3, TIMEOUT);
         }
-        Await.until("all are copied", PATIENCE, () -> copied.get() >= RECORDS);
+        Await.until("all are copied", TIMEOUT, () -> copied.get() >= RECORDS);
         for (Thread copier : copiers) {
             copier.join();
         }
@@ -188,7 +188,7 @@ final class TransactionsIT {
             }
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            Await.until("all is read", PATIENCE, () -> {
+            Await.until("all is read", TIMEOUT, () -> {
                 consumer.poll(Duration.ofMillis(100))
                         .forEach(record -> read.computeIfAbsent(record.key(), _ -> new ArrayList<>())
                                 .add(record.value()));

@@ -17,32 +17,32 @@ public record ApacheTools(ProcessCluster cluster) {
     /** Its last two columns are MB/s and records/s without the time it took to join the group. */
     private static final Pattern CONSUMED = Pattern.compile("(?:[^,]+, ){4}(\\d+), (?:[^,]+, ){4}([\\d.]+)");
 
-    private static final int FEWEST_RECORDS = 1_000;
+    private static final int MIN_RECORDS = 1_000;
 
     /**
      * What ProducerPerformance is to write.
      *
      * @param settings the producer's, as {@code key=value}
      */
-    public record Stream(String topic, int recordBytes, List<String> settings) {}
+    public record ProducerLoad(String topic, int recordBytes, List<String> settings) {}
 
     public record Produced(long records, double perSecond, double p50Ms, double p99Ms) {}
 
     public record Consumed(long records, double perSecond) {}
 
     /** As fast as it goes. */
-    public Produced produce(Stream stream, long records) {
-        return produce(stream, records, -1);
+    public Produced produce(ProducerLoad load, long records) {
+        return produce(load, records, -1);
     }
 
-    public Produced produce(Stream stream, long records, int perSecond) {
+    public Produced produce(ProducerLoad load, long records, int perSecond) {
         var args = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
-        args.addAll(List.of("--topic", stream.topic));
-        args.addAll(List.of("--num-records", "" + Math.max(records, FEWEST_RECORDS)));
-        args.addAll(List.of("--record-size", "" + stream.recordBytes));
+        args.addAll(List.of("--topic", load.topic));
+        args.addAll(List.of("--num-records", "" + Math.max(records, MIN_RECORDS)));
+        args.addAll(List.of("--record-size", "" + load.recordBytes));
         args.addAll(List.of("--throughput", "" + perSecond));
         args.add("--command-property");
-        args.addAll(stream.settings);
+        args.addAll(load.settings);
         MatchResult m = lastLine("ProducerPerformance", args, PRODUCED);
         return new Produced(Long.parseLong(m.group(1)), number(m, 2), number(m, 3), number(m, 4));
     }

@@ -15,7 +15,7 @@ public record CpuTime(List<Double> seconds) {
     }
 
     static CpuTime of(List<Long> pids) {
-        return new CpuTime(pids.stream().map(Proc::cpuSeconds).toList());
+        return new CpuTime(pids.stream().map(ProcessStats::cpuSeconds).toList());
     }
 
     /** Of all the nodes in the {@code seconds} that begin now. */

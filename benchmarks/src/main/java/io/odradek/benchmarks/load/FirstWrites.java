@@ -12,16 +12,16 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Tells when a cluster that comes back is of use again. */
 public final class FirstWrites {
-    private static final int PATIENCE_MS = 600_000;
+    private static final int TIMEOUT_MS = 600_000;
 
     /** Tries often, so that the moment is the cluster's, not that of a client's next attempt. */
     private static final Map<String, ?> SETTINGS = Map.of(
             "acks",
             "all",
             "delivery.timeout.ms",
-            PATIENCE_MS,
+            TIMEOUT_MS,
             "max.block.ms",
-            PATIENCE_MS,
+            TIMEOUT_MS,
             "reconnect.backoff.max.ms",
             50,
             "retry.backoff.max.ms",
@@ -34,12 +34,12 @@ public final class FirstWrites {
             throws InterruptedException, ExecutionException {
         try (var producer =
                 new KafkaProducer<>(cluster.client(SETTINGS), new ByteArraySerializer(), new ByteArraySerializer())) {
-            var answers = new ArrayList<Future<RecordMetadata>>();
+            var responses = new ArrayList<Future<RecordMetadata>>();
             for (int partition = 0; partition < partitions; partition++) {
-                answers.add(producer.send(new ProducerRecord<>(topic, partition, null, new byte[1])));
+                responses.add(producer.send(new ProducerRecord<>(topic, partition, null, new byte[1])));
             }
-            for (var answer : answers) {
-                answer.get();
+            for (var response : responses) {
+                response.get();
             }
         }
     }

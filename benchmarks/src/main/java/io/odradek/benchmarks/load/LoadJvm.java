@@ -7,25 +7,25 @@ import java.time.Duration;
 
 /** Runs one of our load programs in a JVM of its own: an order goes in, a report comes out. */
 final class LoadJvm {
-    static final Duration PATIENCE = Duration.ofMinutes(10);
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private LoadJvm() {}
 
-    static <R> R run(Class<?> program, Record order, Class<R> report) {
-        return run(program, order, report, PATIENCE);
+    static <R> R run(Class<?> program, Record spec, Class<R> report) {
+        return run(program, spec, report, TIMEOUT);
     }
 
-    static <R> R run(Class<?> program, Record order, Class<R> report, Duration patience) {
+    static <R> R run(Class<?> program, Record spec, Class<R> report, Duration timeout) {
         String out = Command.of(
                         Command.currentJava(),
                         "-Xmx2g",
                         "-cp",
                         System.getProperty("java.class.path"),
                         program.getName(),
-                        write(order))
-                .within(patience)
+                        write(spec))
+                .within(timeout)
                 .run()
                 .ok();
         return read(out, report);

@@ -31,7 +31,7 @@ public final class PacedProducer {
     private final Order order;
     private final int records;
     private final double[] longestMs;
-    private long beganMs;
+    private long startMs;
 
     /**
      * @param topic an empty one
@@ -48,22 +48,22 @@ public final class PacedProducer {
             int seconds) {
         /** In a JVM of its own. */
         public Report run() {
-            return LoadJvm.run(PacedProducer.class, this, Report.class, LoadJvm.PATIENCE.plusSeconds(seconds));
+            return LoadJvm.run(PacedProducer.class, this, Report.class, LoadJvm.TIMEOUT.plusSeconds(seconds));
         }
     }
 
     /**
      * @param acknowledged until the producer has the answer
      * @param delivered until the consumer has the record
-     * @param beganMs when the first measured record was due, by the wall clock
-     * @param longestEachSecond wait for an answer, in milliseconds, of the records that were due in it
+     * @param startMs when the first measured record was due, by the wall clock
+     * @param maxLatencyPerSecond wait for an answer, in milliseconds, of the records that were due in it
      */
-    public record Report(Latency acknowledged, Latency delivered, long beganMs, List<Double> longestEachSecond) {
+    public record Report(Latency acknowledged, Latency delivered, long startMs, List<Double> maxLatencyPerSecond) {
         /** Of the seconds that ended between these times: what begins in a second holds up the records due in it. */
         public double longestMs(long fromMs, long untilMs) {
-            return IntStream.range(0, longestEachSecond.size())
-                    .filter(i -> beganMs + (i + 1) * 1_000L >= fromMs && beganMs + (i + 1) * 1_000L < untilMs)
-                    .mapToDouble(longestEachSecond::get)
+            return IntStream.range(0, maxLatencyPerSecond.size())
+                    .filter(i -> startMs + (i + 1) * 1_000L >= fromMs && startMs + (i + 1) * 1_000L < untilMs)
+                    .mapToDouble(maxLatencyPerSecond::get)
                     .max()
                     .orElse(0);
         }
@@ -83,7 +83,7 @@ public final class PacedProducer {
             System.out.println(LoadJvm.write(new Report(
                     Latency.ofNanos(acknowledged),
                     Latency.ofNanos(delivered.get()),
-                    load.beganMs,
+                    load.startMs,
                     Arrays.stream(load.longestMs).boxed().toList())));
         }
     }
@@ -96,10 +96,10 @@ public final class PacedProducer {
                 "linger.ms", order.lingerMs);
         // Closing the producer waits for every answer.
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            long began = System.nanoTime();
-            beganMs = System.currentTimeMillis() + order.warmUpSeconds * 1_000L;
+            long start = System.nanoTime();
+            startMs = System.currentTimeMillis() + order.warmUpSeconds * 1_000L;
             for (int i = 0; i < records; i++) {
-                long due = began + i * TimeUnit.SECONDS.toNanos(1) / order.perSecond;
+                long due = start + i * TimeUnit.SECONDS.toNanos(1) / order.perSecond;
                 waitUntil(due);
                 int second = i / order.perSecond - order.warmUpSeconds;
                 boolean measured = second >= 0;

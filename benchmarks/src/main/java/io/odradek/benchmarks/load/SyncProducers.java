@@ -23,7 +23,7 @@ public final class SyncProducers {
 
     private final Order order;
     private final Recorder latencies = new Recorder(3);
-    private final CountDownLatch answered;
+    private final CountDownLatch firstResponses;
 
     /**
      * @param partitions producer number i writes to partition i modulo this
@@ -65,7 +65,7 @@ public final class SyncProducers {
 
     private SyncProducers(Order order) {
         this.order = order;
-        this.answered = new CountDownLatch(order.producers);
+        this.firstResponses = new CountDownLatch(order.producers);
     }
 
     public static void main(String[] args) throws Exception {
@@ -74,7 +74,7 @@ public final class SyncProducers {
             int producer = i;
             Thread.ofPlatform().daemon().start(() -> load.produce(producer));
         }
-        load.answered.await();
+        load.firstResponses.await();
         Thread.sleep(WARM_UP);
         System.out.println(LoadJvm.write(load.measure()));
     }
@@ -82,10 +82,10 @@ public final class SyncProducers {
     private Report measure() throws InterruptedException {
         latencies.reset();
         CpuTime before = CpuTime.of(order.nodes);
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         Thread.sleep(Duration.ofSeconds(order.seconds));
         Histogram measured = latencies.getIntervalHistogram();
-        double seconds = (System.nanoTime() - began) / 1e9;
+        double seconds = (System.nanoTime() - start) / 1e9;
         CpuTime cpu = CpuTime.of(order.nodes).since(before);
         return new Report(measured.getTotalCount(), seconds, Latency.ofNanos(measured), cpu);
     }
@@ -102,7 +102,7 @@ public final class SyncProducers {
                 producer.initTransactions();
             }
             latencyOfNext(producer, number);
-            answered.countDown();
+            firstResponses.countDown();
             while (true) {
                 latencies.recordValue(latencyOfNext(producer, number));
             }
@@ -113,18 +113,18 @@ public final class SyncProducers {
 
     private long latencyOfNext(KafkaProducer<byte[], byte[]> producer, int number) throws Exception {
         if (order.transaction == NO_TRANSACTIONS) {
-            long began = System.nanoTime();
+            long start = System.nanoTime();
             producer.send(record(number)).get();
-            return System.nanoTime() - began;
+            return System.nanoTime() - start;
         }
         producer.beginTransaction();
         for (int i = 0; i < order.transaction; i++) {
             var _ = producer.send(record(number + i));
         }
         producer.flush();
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         producer.commitTransaction();
-        return System.nanoTime() - began;
+        return System.nanoTime() - start;
     }
 
     private ProducerRecord<byte[], byte[]> record(int number) {

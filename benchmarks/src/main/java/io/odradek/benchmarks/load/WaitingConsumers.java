@@ -23,13 +23,13 @@ public final class WaitingConsumers implements AutoCloseable {
     private static final int WAIT_MS = 500;
 
     private final List<SocketChannel> connections = new ArrayList<>();
-    private final CountDownLatch answered;
+    private final CountDownLatch firstResponses;
     private final AtomicInteger alive;
 
     /** Returns once each has had an answer. */
     public WaitingConsumers(ProcessCluster cluster, String emptyTopic, int count)
             throws IOException, InterruptedException {
-        answered = new CountDownLatch(count);
+        firstResponses = new CountDownLatch(count);
         alive = new AtomicInteger(count);
         List<TopicPartitionInfo> partitions = cluster.partitions(emptyTopic);
         for (int i = 0; i < count; i++) {
@@ -40,7 +40,7 @@ public final class WaitingConsumers implements AutoCloseable {
             ByteBuffer request = fetch(emptyTopic, partition.partition());
             Thread.ofVirtual().start(() -> wait(connection, request));
         }
-        answered.await();
+        firstResponses.await();
     }
 
     private static ByteBuffer fetch(String topic, int partition) {
@@ -74,7 +74,7 @@ public final class WaitingConsumers implements AutoCloseable {
                 fill(connection, length.clear());
                 fill(connection, ByteBuffer.allocate(length.getInt(0)));
                 if (first) {
-                    answered.countDown();
+                    firstResponses.countDown();
                 }
             }
         } catch (IOException _) {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.ByteBufferDeserializer;
  * start of a client. Confined to the benchmark's thread.
  */
 public final class WarmClients implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final TopicPartition partition;
     private final KafkaProducer<byte[], byte[]> producer;
@@ -51,7 +51,7 @@ public final class WarmClients implements AutoCloseable {
     public void read(int records) {
         consumer.seek(partition, end - records);
         while (consumer.position(partition) < end) {
-            if (consumer.poll(PATIENCE).isEmpty()) {
+            if (consumer.poll(TIMEOUT).isEmpty()) {
                 throw new IllegalStateException("no record of " + partition + " came for a minute");
             }
         }

@@ -28,16 +28,16 @@ public class CodecBenchmark {
 
     private ByteBuffer request = ByteBuffer.allocate(0);
     private ProduceResponse response = ProduceResponse.builder().build();
-    private ByteBuffer answer = ByteBuffer.allocate(0);
+    private ByteBuffer responseBuffer = ByteBuffer.allocate(0);
 
     @Setup
     public void encode() {
         ByteBuffer records = Batches.of(1, 1_000);
-        var asked = new ArrayList<ProduceRequest.PartitionProduceData>();
-        var answered = new ArrayList<ProduceResponse.PartitionProduceResponse>();
+        var requestPartitions = new ArrayList<ProduceRequest.PartitionProduceData>();
+        var responsePartitions = new ArrayList<ProduceResponse.PartitionProduceResponse>();
         for (int p = 0; p < partitions; p++) {
-            asked.add(new ProduceRequest.PartitionProduceData(p, new ByteRecords(records)));
-            answered.add(ProduceResponse.PartitionProduceResponse.builder()
+            requestPartitions.add(new ProduceRequest.PartitionProduceData(p, new ByteRecords(records)));
+            responsePartitions.add(ProduceResponse.PartitionProduceResponse.builder()
                     .index(p)
                     .baseOffset(1_000_000L + p)
                     .build());
@@ -47,17 +47,17 @@ public class CodecBenchmark {
                 .timeoutMs(30_000)
                 .topicData(List.of(ProduceRequest.TopicProduceData.builder()
                         .topicId(TOPIC)
-                        .partitionData(asked)
+                        .partitionData(requestPartitions)
                         .build()))
                 .build();
         request = frame(message);
         response = ProduceResponse.builder()
                 .responses(List.of(ProduceResponse.TopicProduceResponse.builder()
                         .topicId(TOPIC)
-                        .partitionResponses(answered)
+                        .partitionResponses(responsePartitions)
                         .build()))
                 .build();
-        answer = ByteBuffer.allocate(response.size(VERSION));
+        responseBuffer = ByteBuffer.allocate(response.size(VERSION));
     }
 
     /** As it arrives: the writer hands record data over beside its buffer. */
@@ -88,7 +88,7 @@ public class CodecBenchmark {
 
     @Benchmark
     public ByteBuffer writeProduceAnswer() {
-        response.write(new WireWriter(answer.clear()), VERSION);
-        return answer;
+        response.write(new WireWriter(responseBuffer.clear()), VERSION);
+        return responseBuffer;
     }
 }

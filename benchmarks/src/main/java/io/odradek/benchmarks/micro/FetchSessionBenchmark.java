@@ -1,6 +1,6 @@
 package io.odradek.benchmarks.micro;
 
-import io.odradek.sim.CalmCluster;
+import io.odradek.sim.FaultFreeCluster;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
@@ -30,13 +30,13 @@ public class FetchSessionBenchmark {
     @Param({"1", "10000"})
     public int partitions;
 
-    private @Nullable CalmCluster cluster;
+    private @Nullable FaultFreeCluster cluster;
     private int session;
     private int epoch;
 
     @Setup
     public void open() {
-        cluster = new CalmCluster(1);
+        cluster = new FaultFreeCluster(1);
         cluster.createTopic(TOPIC, partitions, 1);
         // Until the broker has opened all logs, which metadata do not wait for.
         cluster.run(TimeUnit.SECONDS.toNanos(10));

@@ -44,16 +44,16 @@ public class LogBenchmark {
     private final RecordBatchView view = new RecordBatchView();
     private final BatchValidator validator = new BatchValidator();
     private final SplittableRandom random = new SplittableRandom(1);
-    private @Nullable Path folder;
+    private @Nullable Path directory;
     private @Nullable PartitionLog read;
     private @Nullable PartitionLog written;
 
     @Setup
     public void open() throws IOException {
-        Path home = Files.createTempDirectory("odradek-jmh");
-        folder = home;
-        read = open(home.resolve("read-0"));
-        written = open(home.resolve("written-0"));
+        Path tempDirectory = Files.createTempDirectory("odradek-jmh");
+        directory = tempDirectory;
+        read = open(tempDirectory.resolve("read-0"));
+        written = open(tempDirectory.resolve("written-0"));
         for (int i = 0; i < BATCHES; i++) {
             append(read);
         }
@@ -73,7 +73,7 @@ public class LogBenchmark {
     }
 
     @TearDown(Level.Iteration)
-    public void beginAnew() throws IOException {
+    public void resetLog() throws IOException {
         if (log(written).logEndOffset() > OFFSETS_MAX) {
             log(written).truncateFullyAndStartAt(0);
         }
@@ -83,8 +83,8 @@ public class LogBenchmark {
     public void delete() throws IOException {
         log(read).delete();
         log(written).delete();
-        if (folder != null) {
-            Files.delete(folder);
+        if (directory != null) {
+            Files.delete(directory);
         }
     }
 

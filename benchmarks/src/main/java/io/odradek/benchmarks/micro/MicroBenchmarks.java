@@ -51,7 +51,7 @@ final class MicroBenchmarks implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, RunnerException {
-        KeptTimes kept = KeptTimes.read(file);
+        BaselineTimes baseline = BaselineTimes.read(file);
         var runner = new Runner(new OptionsBuilder()
                 .include(".*" + only + ".*")
                 .mode(Mode.AverageTime)
@@ -81,11 +81,11 @@ final class MicroBenchmarks implements Callable<Integer> {
                     name,
                     nanos,
                     result.getPrimaryResult().getScoreError(),
-                    kept.ratio(machine, name, nanos));
-            kept.put(machine, name, nanos);
+                    baseline.ratio(machine, name, nanos));
+            baseline.put(machine, name, nanos);
         }
         if (keep) {
-            kept.write(file);
+            baseline.write(file);
         }
         return CommandLine.ExitCode.OK;
     }

@@ -78,10 +78,10 @@ public class RaftBenchmark {
     }
 
     private void step(Input input) {
-        core().step(input, now, this::note);
+        core().step(input, now, this::onOutput);
     }
 
-    private void note(Output output) {
+    private void onOutput(Output output) {
         if (output instanceof Output.Send send && send.message() instanceof AppendRequest request) {
             round = request.round();
         }

@@ -5,4 +5,4 @@ package io.odradek.benchmarks.report;
  *
  * @param workload the section it stands in
  */
-public record Measure(String workload, String what, Unit unit) {}
+public record Measure(String workload, String label, Unit unit) {}

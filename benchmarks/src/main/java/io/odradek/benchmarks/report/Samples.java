@@ -13,7 +13,7 @@ public final class Samples {
         all.add(sample);
         Measure measure = sample.measure();
         System.err.printf(
-                "  %s: %s = %s %s%n", sample.contender(), measure.what(), Spread.show(sample.value()), measure.unit());
+                "  %s: %s = %s %s%n", sample.contender(), measure.label(), Spread.show(sample.value()), measure.unit());
     }
 
     List<Sample> all() {

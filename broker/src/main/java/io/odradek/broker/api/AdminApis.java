@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 public final class AdminApis {
     private AdminApis() {}
 
-    public static List<ApiHandler<?>> handlers(Forwarder forwarder, LogLevels levels, int nodeId) {
+    public static List<ApiHandler<?>> handlers(ControllerForwarder forwarder, LogLevels levels, int nodeId) {
         return List.of(
                 new ForwardHandler<>(ApiKey.CREATE_TOPICS, 7, forwarder, AdminApis::createTopics),
                 new ForwardHandler<>(ApiKey.DELETE_TOPICS, 6, forwarder, AdminApis::deleteTopics),
@@ -169,13 +169,13 @@ public final class AdminApis {
     }
 
     private static Response electLeaders(ElectLeadersRequest request, short version, ErrorCode error, String message) {
-        var asked = request.topicPartitions();
+        var requested = request.topicPartitions();
         return ElectLeadersResponse.builder()
                 .errorCode(version == 0 ? 0 : error.code())
                 .replicaElectionResults(
-                        asked == null
+                        requested == null
                                 ? List.of()
-                                : asked.stream()
+                                : requested.stream()
                                         .map(t -> new ReplicaElectionResult(
                                                 t.topic(),
                                                 t.partitions().stream()

@@ -25,92 +25,92 @@ public final class AlterLoggersHandler implements ApiHandler<IncrementalAlterCon
     private static final byte SET = 0;
     private static final byte DELETE = 1;
 
-    private final ForwardHandler<IncrementalAlterConfigsRequest> others;
+    private final ForwardHandler<IncrementalAlterConfigsRequest> delegate;
     private final LogLevels levels;
     private final int nodeId;
 
-    AlterLoggersHandler(ForwardHandler<IncrementalAlterConfigsRequest> others, LogLevels levels, int nodeId) {
-        this.others = others;
+    AlterLoggersHandler(ForwardHandler<IncrementalAlterConfigsRequest> delegate, LogLevels levels, int nodeId) {
+        this.delegate = delegate;
         this.levels = levels;
         this.nodeId = nodeId;
     }
 
     @Override
     public ApiKey key() {
-        return others.key();
+        return delegate.key();
     }
 
     @Override
     public short minVersion() {
-        return others.minVersion();
+        return delegate.minVersion();
     }
 
     @Override
     public short maxVersion() {
-        return others.maxVersion();
+        return delegate.maxVersion();
     }
 
     @Override
     public void handle(RequestContext context, IncrementalAlterConfigsRequest request, Responder responder) {
-        List<AlterConfigsResource> rest = new ArrayList<>();
-        List<AlterConfigsResourceResponse> done = new ArrayList<>();
+        List<AlterConfigsResource> forwarded = new ArrayList<>();
+        List<AlterConfigsResourceResponse> results = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
             if (resource.resourceType() == BROKER_LOGGER) {
-                done.add(alter(resource, request.validateOnly()));
+                results.add(alter(resource, request.validateOnly()));
             } else {
-                rest.add(resource);
+                forwarded.add(resource);
             }
         }
-        if (done.isEmpty()) {
-            others.handle(context, request, responder);
-        } else if (rest.isEmpty()) {
-            responder.reply(answer(done));
+        if (results.isEmpty()) {
+            delegate.handle(context, request, responder);
+        } else if (forwarded.isEmpty()) {
+            responder.reply(response(results));
         } else {
-            others.ask(context, new IncrementalAlterConfigsRequest(rest, request.validateOnly()), response -> {
-                done.addAll(((IncrementalAlterConfigsResponse) response).responses());
-                responder.reply(answer(done));
+            delegate.forward(context, new IncrementalAlterConfigsRequest(forwarded, request.validateOnly()), response -> {
+                results.addAll(((IncrementalAlterConfigsResponse) response).responses());
+                responder.reply(response(results));
             });
         }
     }
 
     private AlterConfigsResourceResponse alter(AlterConfigsResource resource, boolean validateOnly) {
         if (!resource.resourceName().equals(Integer.toString(nodeId))) {
-            return answer(
+            return response(
                     resource,
                     ErrorCode.INVALID_REQUEST,
                     "This is broker %d and cannot change the loggers of broker %s: ask that one."
                             .formatted(nodeId, resource.resourceName()));
         }
         for (AlterableConfig config : resource.configs()) {
-            Optional<String> flaw = config.configOperation() == SET || config.configOperation() == DELETE
-                    ? levels.flaw(config.name(), level(config))
+            Optional<String> problem = config.configOperation() == SET || config.configOperation() == DELETE
+                    ? levels.validate(config.name(), level(config))
                     : Optional.of("The level of a logger is not a list.");
-            if (flaw.isPresent()) {
-                return answer(resource, ErrorCode.INVALID_CONFIG, flaw.get());
+            if (problem.isPresent()) {
+                return response(resource, ErrorCode.INVALID_CONFIG, problem.get());
             }
         }
         if (!validateOnly) {
             resource.configs().forEach(config -> levels.set(config.name(), level(config)));
         }
-        return answer(resource, ErrorCode.NONE, "");
+        return response(resource, ErrorCode.NONE, "");
     }
 
     private static String level(AlterableConfig config) {
         return config.configOperation() == DELETE ? "" : Objects.requireNonNullElse(config.value(), "none");
     }
 
-    private static AlterConfigsResourceResponse answer(AlterConfigsResource resource, ErrorCode error, String message) {
+    private static AlterConfigsResourceResponse response(AlterConfigsResource resource, ErrorCode error, String message) {
         return new AlterConfigsResourceResponse(
                 error.code(), message.isEmpty() ? null : message, resource.resourceType(), resource.resourceName());
     }
 
-    private static IncrementalAlterConfigsResponse answer(List<AlterConfigsResourceResponse> responses) {
+    private static IncrementalAlterConfigsResponse response(List<AlterConfigsResourceResponse> responses) {
         return IncrementalAlterConfigsResponse.builder().responses(responses).build();
     }
 
     @Override
     public Optional<Response> failure(
             RequestContext context, IncrementalAlterConfigsRequest request, ErrorCode error, String message) {
-        return others.failure(context, request, error, message);
+        return delegate.failure(context, request, error, message);
     }
 }

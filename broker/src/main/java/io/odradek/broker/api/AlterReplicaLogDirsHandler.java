@@ -4,7 +4,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ApiKey;
@@ -26,15 +26,15 @@ import java.util.concurrent.CompletableFuture;
 
 /** AlterReplicaLogDirs: moves replicas between directories of this broker (KIP-113). */
 final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplicaLogDirsRequest> {
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
 
-    AlterReplicaLogDirsHandler(ReplicaService replicas, MetadataView metadata) {
+    AlterReplicaLogDirsHandler(ReplicaManager replicas, MetadataView metadata) {
         this.replicas = replicas;
         this.metadata = metadata;
     }
 
-    private record Asked(String topic, CompletableFuture<AlterReplicaLogDirPartitionResult> result) {}
+    private record PendingMove(String topic, CompletableFuture<AlterReplicaLogDirPartitionResult> result) {}
 
     @Override
     public ApiKey key() {
@@ -54,13 +54,13 @@ final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplicaLogDirs
     @Override
     public void handle(RequestContext context, AlterReplicaLogDirsRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        List<Asked> asked = new ArrayList<>();
+        List<PendingMove> moves = new ArrayList<>();
         for (AlterReplicaLogDir directory : request.dirs()) {
             for (AlterReplicaLogDirTopic topic : directory.topics()) {
                 Optional<UUID> id = image.topic(topic.name()).map(TopicImage::id);
                 for (int partition : topic.partitions()) {
                     CompletableFuture<AlterReplicaLogDirPartitionResult> result = new CompletableFuture<>();
-                    asked.add(new Asked(topic.name(), result));
+                    moves.add(new PendingMove(topic.name(), result));
                     replicas.moveReplica(
                             topic.name(),
                             partition,
@@ -70,14 +70,14 @@ final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplicaLogDirs
                 }
             }
         }
-        var _ = CompletableFuture.allOf(asked.stream().map(Asked::result).toArray(CompletableFuture[]::new))
-                .thenRun(() -> responder.reply(response(asked)));
+        var _ = CompletableFuture.allOf(moves.stream().map(PendingMove::result).toArray(CompletableFuture[]::new))
+                .thenRun(() -> responder.reply(response(moves)));
     }
 
-    private static AlterReplicaLogDirsResponse response(List<Asked> asked) {
+    private static AlterReplicaLogDirsResponse response(List<PendingMove> moves) {
         Map<String, List<AlterReplicaLogDirPartitionResult>> byTopic = new TreeMap<>();
-        for (Asked one : asked) {
-            byTopic.computeIfAbsent(one.topic, _ -> new ArrayList<>()).add(one.result.join());
+        for (PendingMove move : moves) {
+            byTopic.computeIfAbsent(move.topic, _ -> new ArrayList<>()).add(move.result.join());
         }
         List<AlterReplicaLogDirTopicResult> results = new ArrayList<>();
         byTopic.forEach((topic, list) -> results.add(new AlterReplicaLogDirTopicResult(topic, list)));
@@ -87,17 +87,17 @@ final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplicaLogDirs
     @Override
     public Optional<Response> failure(
             RequestContext context, AlterReplicaLogDirsRequest request, ErrorCode error, String message) {
-        List<Asked> refused = new ArrayList<>();
+        List<PendingMove> failed = new ArrayList<>();
         for (AlterReplicaLogDir directory : request.dirs()) {
             for (AlterReplicaLogDirTopic topic : directory.topics()) {
                 for (int partition : topic.partitions()) {
-                    refused.add(new Asked(
+                    failed.add(new PendingMove(
                             topic.name(),
                             CompletableFuture.completedFuture(
                                     new AlterReplicaLogDirPartitionResult(partition, error.code()))));
                 }
             }
         }
-        return Optional.of(response(refused));
+        return Optional.of(response(failed));
     }
 }

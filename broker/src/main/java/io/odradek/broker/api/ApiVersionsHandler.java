@@ -48,14 +48,14 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         this.versions = served.stream().map(ApiVersionsHandler::versions).toList();
     }
 
-    private List<ApiVersion> offered() {
-        List<ApiVersion> offered = new ArrayList<>(served.size());
+    private List<ApiVersion> advertisedVersions() {
+        List<ApiVersion> advertised = new ArrayList<>(served.size());
         for (int i = 0; i < served.size(); i++) {
-            if (served.get(i).isOffered()) {
-                offered.add(versions.get(i));
+            if (served.get(i).isAdvertised()) {
+                advertised.add(versions.get(i));
             }
         }
-        return offered;
+        return advertised;
     }
 
     private static ApiVersion versions(ApiHandler<?> handler) {
@@ -86,7 +86,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         } else if (isMisrouted(request)) {
             responder.reply(error(ErrorCode.REBOOTSTRAP_REQUIRED));
         } else {
-            responder.reply(answer(context.apiVersion()));
+            responder.reply(response(context.apiVersion()));
         }
     }
 
@@ -97,11 +97,11 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
                 || (request.nodeId() >= 0 && request.nodeId() != nodeId);
     }
 
-    private ApiVersionsResponse answer(short version) {
+    private ApiVersionsResponse response(short version) {
         ClusterImage image = metadata.current();
         return ApiVersionsResponse.builder()
-                .apiKeys(offered())
-                .supportedFeatures(Features.SUPPORTED.stream()
+                .apiKeys(advertisedVersions())
+                .supportedFeatures(SupportedFeatures.SUPPORTED.stream()
                         .map(f -> new SupportedFeatureKey(
                                 f.name(),
                                 // Older clients reject 0 (KAFKA-17011).

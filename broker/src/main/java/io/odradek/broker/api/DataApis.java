@@ -1,11 +1,11 @@
 package io.odradek.broker.api;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.fetch.FetchSessions;
+import io.odradek.broker.fetch.FetchSessionCache;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.replica.PartitionShards;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.io.Disk;
@@ -25,14 +25,14 @@ public final class DataApis {
      * @param random for the ids of fetch sessions, used on each shard
      * @param io for work that waits for a disk
      */
-    public static List<FetchSessions> sessions(
-            ReplicaService replicas, MetadataView metadata, BrokerConfig config, Executor io, RandomGenerator random) {
+    public static List<FetchSessionCache> sessions(
+            ReplicaManager replicas, MetadataView metadata, BrokerConfig config, Executor io, RandomGenerator random) {
 
         PartitionShards shards = replicas.shards();
         int sessionsPerShard = (config.get(ReplicationKeys.FETCH_SESSIONS) + shards.count() - 1) / shards.count();
-        List<FetchSessions> sessions = new ArrayList<>(shards.count());
+        List<FetchSessionCache> sessions = new ArrayList<>(shards.count());
         for (int i = 0; i < shards.count(); i++) {
-            sessions.add(new FetchSessions(
+            sessions.add(new FetchSessionCache(
                     i,
                     replicas,
                     metadata,
@@ -41,14 +41,14 @@ public final class DataApis {
                     sessionsPerShard,
                     config.get(ReplicationKeys.CLIENT_FETCH_BYTES)));
         }
-        FetchSessions.introduce(sessions);
+        FetchSessionCache.linkPeers(sessions);
         return List.copyOf(sessions);
     }
 
     public static List<ApiHandler<?>> handlers(
-            ReplicaService replicas,
+            ReplicaManager replicas,
             MetadataView metadata,
-            List<FetchSessions> sessions,
+            List<FetchSessionCache> sessions,
             TopicConfigs topicConfigs,
             Disk disk,
             Executor io) {

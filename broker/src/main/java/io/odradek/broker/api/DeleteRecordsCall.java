@@ -1,7 +1,7 @@
 package io.odradek.broker.api;
 
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.replica.partition.DeletionSink;
+import io.odradek.broker.replica.partition.DeleteRecordsSink;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.DeleteRecordsRequest;
@@ -22,49 +22,49 @@ import org.jspecify.annotations.Nullable;
  * answer has its index, in the order of the request. Thread-safe: each place is taken once, by its
  * shard or by the timer, and the count publishes them.
  */
-final class DeleteRecordsCall implements DeletionSink {
-    private record Answer(ErrorCode error, long lowWatermark) {}
+final class DeleteRecordsCall implements DeleteRecordsSink {
+    private record PartitionResult(ErrorCode error, long lowWatermark) {}
 
-    private static final Answer LATE = new Answer(ErrorCode.REQUEST_TIMED_OUT, -1);
+    private static final PartitionResult TIMED_OUT = new PartitionResult(ErrorCode.REQUEST_TIMED_OUT, -1);
 
     private final DeleteRecordsRequest request;
     private final Responder responder;
-    private final AtomicReferenceArray<@Nullable Answer> answers;
+    private final AtomicReferenceArray<@Nullable PartitionResult> results;
 
     /** Parts to be answered, and one for the handler, which still distributes. */
-    private final AtomicInteger left;
+    private final AtomicInteger remaining;
 
     DeleteRecordsCall(DeleteRecordsRequest request, Responder responder) {
         this.request = request;
         this.responder = responder;
         int parts =
                 request.topics().stream().mapToInt(t -> t.partitions().size()).sum();
-        this.answers = new AtomicReferenceArray<>(parts);
-        this.left = new AtomicInteger(parts + 1);
+        this.results = new AtomicReferenceArray<>(parts);
+        this.remaining = new AtomicInteger(parts + 1);
     }
 
     @Override
     public void deleted(int index, ErrorCode error, long lowWatermark) {
-        answer(index, new Answer(error, lowWatermark));
+        complete(index, new PartitionResult(error, lowWatermark));
     }
 
     /** Every partition was asked; waits for them as long as the request says. */
-    void distributed(Shard timers) {
-        if (left.decrementAndGet() == 0) {
+    void dispatched(Shard timers) {
+        if (remaining.decrementAndGet() == 0) {
             responder.reply(response());
             return;
         }
-        Shard.Timer _ = timers.schedule(this::timeUp, TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs())));
+        Shard.Timer _ = timers.schedule(this::onTimeout, TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs())));
     }
 
-    private void timeUp() {
-        for (int index = 0; index < answers.length(); index++) {
-            answer(index, LATE);
+    private void onTimeout() {
+        for (int index = 0; index < results.length(); index++) {
+            complete(index, TIMED_OUT);
         }
     }
 
-    private void answer(int index, Answer answer) {
-        if (answers.compareAndSet(index, null, answer) && left.decrementAndGet() == 0) {
+    private void complete(int index, PartitionResult result) {
+        if (results.compareAndSet(index, null, result) && remaining.decrementAndGet() == 0) {
             responder.reply(response());
         }
     }
@@ -76,14 +76,14 @@ final class DeleteRecordsCall implements DeletionSink {
             List<DeleteRecordsPartitionResult> partitions =
                     new ArrayList<>(topic.partitions().size());
             for (DeleteRecordsPartition partition : topic.partitions()) {
-                @Nullable Answer answer = answers.get(index++);
-                if (answer == null) {
+                @Nullable PartitionResult result = results.get(index++);
+                if (result == null) {
                     throw new IllegalStateException(topic.name() + " was not answered for");
                 }
                 partitions.add(new DeleteRecordsPartitionResult(
                         partition.partitionIndex(),
-                        answer.lowWatermark(),
-                        answer.error().code()));
+                        result.lowWatermark(),
+                        result.error().code()));
             }
             topics.add(new DeleteRecordsTopicResult(topic.name(), partitions));
         }

@@ -5,7 +5,7 @@ import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.replica.PartitionShards;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
@@ -28,12 +28,12 @@ import java.util.Optional;
  * in-sync replica has done so, lest the records come back with another leader.
  */
 final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final PartitionShards shards;
     private final MetadataView metadata;
     private final TopicConfigs configs;
 
-    DeleteRecordsHandler(ReplicaService replicas, MetadataView metadata, TopicConfigs configs) {
+    DeleteRecordsHandler(ReplicaManager replicas, MetadataView metadata, TopicConfigs configs) {
         this.replicas = replicas;
         this.shards = replicas.shards();
         this.metadata = metadata;
@@ -74,14 +74,14 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
                 } else if (!deletable) {
                     call.deleted(at, ErrorCode.POLICY_VIOLATION, -1);
                 } else {
-                    ask(new PartitionKey(found.get().id(), index), partition.offset(), at, call);
+                    dispatch(new PartitionKey(found.get().id(), index), partition.offset(), at, call);
                 }
             }
         }
-        call.distributed(context.shard());
+        call.dispatched(context.shard());
     }
 
-    private void ask(PartitionKey key, long before, int index, DeleteRecordsCall call) {
+    private void dispatch(PartitionKey key, long before, int index, DeleteRecordsCall call) {
         int owner = shards.indexOf(key.topicId(), key.partition());
         shards.shard(owner).execute(() -> replicas.replicas(owner).deleteRecords(key, before, index, call));
     }

@@ -95,12 +95,12 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
             if (name == null) {
                 return false;
             }
-            boolean fits = switch (component.matchType()) {
+            boolean matches = switch (component.matchType()) {
                 case EXACT -> name.equals(component.match());
                 case DEFAULT -> name.equals(AccessImage.DEFAULT_NAME);
                 default -> true;
             };
-            if (!fits) {
+            if (!matches) {
                 return false;
             }
         }

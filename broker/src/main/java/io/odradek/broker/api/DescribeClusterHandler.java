@@ -51,19 +51,19 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
                     "This is a broker's listener; controllers are described at their own."));
             return;
         }
-        ClusterView view = new ClusterView(metadata.current(), context.listener());
-        List<ClusterView.Node> nodes = request.includeFencedBrokers() ? view.nodes() : view.alive();
+        ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());
+        List<ListenerClusterView.Node> nodes = request.includeFencedBrokers() ? view.nodes() : view.alive();
         responder.reply(DescribeClusterResponse.builder()
                 .endpointType(BROKERS)
                 .clusterId(view.image().clusterId())
                 .controllerId(view.controllerId(nodeId))
                 .brokers(nodes.stream().map(DescribeClusterHandler::broker).toList())
                 .clusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations() ? Authorized.CLUSTER : Authorized.NOT_ASKED)
+                        request.includeClusterAuthorizedOperations() ? AuthorizedOperations.CLUSTER : AuthorizedOperations.OMITTED)
                 .build());
     }
 
-    private static DescribeClusterBroker broker(ClusterView.Node node) {
+    private static DescribeClusterBroker broker(ListenerClusterView.Node node) {
         return DescribeClusterBroker.builder()
                 .brokerId(node.id())
                 .host(node.endpoint().host())

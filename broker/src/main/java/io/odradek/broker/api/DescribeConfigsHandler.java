@@ -1,6 +1,6 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.api.ConfigRow.Wish;
+import io.odradek.broker.api.DescribeConfigsEntry.Options;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.TopicNames;
 import io.odradek.broker.net.ApiHandler;
@@ -11,7 +11,7 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.config.ClientMetricsKeys;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ConfigSource;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.controller.image.config.TopicConfigs.Candidate;
@@ -71,22 +71,22 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     @Override
     public void handle(RequestContext context, DescribeConfigsRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        Wish wish = new Wish(request.includeSynonyms(), request.includeDocumentation(), context.apiVersion() == 0);
+        Options options = new Options(request.includeSynonyms(), request.includeDocumentation(), context.apiVersion() == 0);
         responder.reply(DescribeConfigsResponse.builder()
                 .results(request.resources().stream()
-                        .map(resource -> describe(image, resource, wish))
+                        .map(resource -> describe(image, resource, options))
                         .toList())
                 .build());
     }
 
-    private DescribeConfigsResult describe(ClusterImage image, DescribeConfigsResource resource, Wish wish) {
+    private DescribeConfigsResult describe(ClusterImage image, DescribeConfigsResource resource, Options options) {
         String name = resource.resourceName();
         return switch (resource.resourceType()) {
-            case TOPIC -> topic(image, resource, wish);
+            case TOPIC -> topic(image, resource, options);
             case BROKER, AlterLoggersHandler.BROKER_LOGGER -> {
                 boolean loggers = resource.resourceType() != BROKER;
                 if (name.isEmpty() && !loggers) {
-                    yield done(resource, clusterDefaults(image, resource, wish));
+                    yield success(resource, clusterDefaults(image, resource, options));
                 }
                 if (!name.equals(Integer.toString(nodeId))) {
                     yield failed(
@@ -94,23 +94,23 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                             ErrorCode.INVALID_REQUEST,
                             "This is broker %d and cannot describe broker %s: ask that one.".formatted(nodeId, name));
                 }
-                yield done(resource, loggers ? loggers(resource) : broker(image, resource, wish));
+                yield success(resource, loggers ? loggers(resource) : broker(image, resource, options));
             }
             case CLIENT_METRICS ->
                 name.isEmpty()
-                        ? nameless(resource, "Client metrics subscription name")
-                        : done(
+                        ? emptyNameError(resource, "Client metrics subscription name")
+                        : success(
                                 resource,
-                                own(
+                                resourceConfigs(
                                         image,
                                         new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name),
                                         ClientMetricsKeys.all(),
                                         resource,
-                                        wish));
+                                        options));
             case GROUP ->
                 name.isEmpty()
-                        ? nameless(resource, "Group name")
-                        : done(resource, own(image, ConfigResource.group(name), GroupOwnKeys.all(), resource, wish));
+                        ? emptyNameError(resource, "Group name")
+                        : success(resource, resourceConfigs(image, ConfigResource.group(name), PerGroupKeys.all(), resource, options));
             default ->
                 failed(
                         resource,
@@ -120,7 +120,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         };
     }
 
-    private DescribeConfigsResult topic(ClusterImage image, DescribeConfigsResource resource, Wish wish) {
+    private DescribeConfigsResult topic(ClusterImage image, DescribeConfigsResource resource, Options options) {
         String name = resource.resourceName();
         if (!TopicNames.isLegal(name)) {
             return failed(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, "'" + name + "' is no topic name.");
@@ -128,94 +128,94 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         if (image.topic(name).isEmpty()) {
             return failed(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'.");
         }
-        return done(resource, own(image, ConfigResource.topic(name), TopicKeys.all(), resource, wish));
+        return success(resource, resourceConfigs(image, ConfigResource.topic(name), TopicKeys.all(), resource, options));
     }
 
     /** What may be set for the resource itself. */
-    private List<DescribeConfigsResourceResult> own(
+    private List<DescribeConfigsResourceResult> resourceConfigs(
             ClusterImage image,
-            ConfigResource of,
+            ConfigResource configResource,
             Map<String, ResourceKey<?>> keys,
-            DescribeConfigsResource asked,
-            Wish wish) {
-        ConfigSource source = ConfigSource.ofOwn(of.type());
-        Map<String, String> set = image.configsOf(of);
-        List<DescribeConfigsResourceResult> rows = new ArrayList<>();
+            DescribeConfigsResource requested,
+            Options options) {
+        ConfigSource source = ConfigSource.ofOwn(configResource.type());
+        Map<String, String> set = image.configsOf(configResource);
+        List<DescribeConfigsResourceResult> entries = new ArrayList<>();
         for (ResourceKey<?> key : keys.values()) {
-            if (wanted(asked, key.name()) && (key.key().isShownUnset() || set.containsKey(key.name()))) {
-                rows.add(ConfigRow.of(key.key(), configs.candidates(image, of, key), source, false, wish));
+            if (isRequested(requested, key.name()) && (key.key().isListedWhenUnset() || set.containsKey(key.name()))) {
+                entries.add(DescribeConfigsEntry.of(key.key(), configs.candidates(image, configResource, key), source, false, options));
             }
         }
-        addForeign(rows, set.keySet(), keys.keySet(), asked, source);
-        return rows;
+        addUnknown(entries, set.keySet(), keys.keySet(), requested, source);
+        return entries;
     }
 
-    private static DescribeConfigsResult nameless(DescribeConfigsResource resource, String what) {
+    private static DescribeConfigsResult emptyNameError(DescribeConfigsResource resource, String what) {
         return failed(resource, ErrorCode.INVALID_REQUEST, what + " must not be empty");
     }
 
     private List<DescribeConfigsResourceResult> loggers(DescribeConfigsResource resource) {
         return levels.all().entrySet().stream()
-                .filter(logger -> wanted(resource, logger.getKey()))
-                .map(logger -> ConfigRow.logger(logger.getKey(), logger.getValue()))
+                .filter(logger -> isRequested(resource, logger.getKey()))
+                .map(logger -> DescribeConfigsEntry.logger(logger.getKey(), logger.getValue()))
                 .toList();
     }
 
     private List<DescribeConfigsResourceResult> broker(
-            ClusterImage image, DescribeConfigsResource resource, Wish wish) {
-        List<DescribeConfigsResourceResult> rows = new ArrayList<>();
+            ClusterImage image, DescribeConfigsResource resource, Options options) {
+        List<DescribeConfigsResourceResult> entries = new ArrayList<>();
         Map<String, ConfigKey<?>> keys = configs.brokerKeys(image);
         for (ConfigKey<?> key : keys.values()) {
-            if (wanted(resource, key.name())) {
-                rows.add(ConfigRow.of(
-                        key, configs.candidates(image, key), ConfigSource.DYNAMIC_BROKER, key.readOnly(), wish));
+            if (isRequested(resource, key.name())) {
+                entries.add(DescribeConfigsEntry.of(
+                        key, configs.candidates(image, key), ConfigSource.DYNAMIC_BROKER, key.readOnly(), options));
             }
         }
-        addForeign(
-                rows,
+        addUnknown(
+                entries,
                 image.configsOf(ConfigResource.broker(nodeId)).keySet(),
                 keys.keySet(),
                 resource,
                 ConfigSource.DYNAMIC_BROKER);
-        return rows;
+        return entries;
     }
 
     private List<DescribeConfigsResourceResult> clusterDefaults(
-            ClusterImage image, DescribeConfigsResource resource, Wish wish) {
-        List<DescribeConfigsResourceResult> rows = new ArrayList<>();
+            ClusterImage image, DescribeConfigsResource resource, Options options) {
+        List<DescribeConfigsResourceResult> entries = new ArrayList<>();
         Map<String, String> set = image.configsOf(ConfigResource.brokerDefault());
         ConfigSource own = ConfigSource.DYNAMIC_DEFAULT_BROKER;
         Map<String, ConfigKey<?>> keys = configs.brokerKeys(image);
         for (ConfigKey<?> key : keys.values()) {
             @Nullable String text = set.get(key.name());
-            if (text != null && wanted(resource, key.name())) {
+            if (text != null && isRequested(resource, key.name())) {
                 boolean usable = !key.readOnly() && key.problem(text).isEmpty();
-                rows.add(ConfigRow.of(key, List.of(new Candidate(key.name(), text, own, usable)), own, false, wish));
+                entries.add(DescribeConfigsEntry.of(key, List.of(new Candidate(key.name(), text, own, usable)), own, false, options));
             }
         }
-        addForeign(rows, set.keySet(), keys.keySet(), resource, own);
-        return rows;
+        addUnknown(entries, set.keySet(), keys.keySet(), resource, own);
+        return entries;
     }
 
     /** What another version set and this one does not know: shown, so that it can be removed. */
-    private static void addForeign(
-            List<DescribeConfigsResourceResult> rows,
+    private static void addUnknown(
+            List<DescribeConfigsResourceResult> entries,
             Set<String> set,
             Set<String> known,
             DescribeConfigsResource resource,
             ConfigSource source) {
         set.stream()
-                .filter(name -> !known.contains(name) && wanted(resource, name))
+                .filter(name -> !known.contains(name) && isRequested(resource, name))
                 .sorted()
-                .forEach(name -> rows.add(ConfigRow.foreign(name, source)));
+                .forEach(name -> entries.add(DescribeConfigsEntry.unknown(name, source)));
     }
 
-    private static boolean wanted(DescribeConfigsResource resource, String name) {
+    private static boolean isRequested(DescribeConfigsResource resource, String name) {
         @Nullable List<String> keys = resource.configurationKeys();
         return keys == null || keys.contains(name);
     }
 
-    private static DescribeConfigsResult done(
+    private static DescribeConfigsResult success(
             DescribeConfigsResource resource, List<DescribeConfigsResourceResult> configs) {
         return DescribeConfigsResult.builder()
                 .resourceType(resource.resourceType())

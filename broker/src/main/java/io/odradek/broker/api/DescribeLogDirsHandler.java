@@ -1,12 +1,12 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.config.LogDirs;
+import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.replica.FutureReplica;
-import io.odradek.broker.replica.ReplicaService;
-import io.odradek.broker.replica.ReplicaSizes;
+import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.broker.replica.ReplicaSizeScanner;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.log.io.Disk;
@@ -41,16 +41,16 @@ import org.slf4j.LoggerFactory;
 final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(DescribeLogDirsHandler.class);
     private static final long UNKNOWN_BYTES = -1;
-    private static final short WHOLE_ERROR = 3;
+    private static final short TOP_LEVEL_ERROR_VERSION = 3;
     private static final short UNKNOWN = ErrorCode.UNKNOWN_SERVER_ERROR.code();
 
-    private record Sized(Path directory, String topic, DescribeLogDirsPartition partition) {}
+    private record ReplicaSize(Path directory, String topic, DescribeLogDirsPartition partition) {}
 
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final Disk disk;
     private final Executor io;
 
-    DescribeLogDirsHandler(ReplicaService replicas, Disk disk, Executor io) {
+    DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io) {
         this.replicas = replicas;
         this.disk = disk;
         this.io = io;
@@ -73,53 +73,53 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
 
     @Override
     public void handle(RequestContext context, DescribeLogDirsRequest request, Responder responder) {
-        @Nullable Map<String, Set<Integer>> wanted = wanted(request);
-        var _ = ReplicaSizes.of(
+        @Nullable Map<String, Set<Integer>> requested = requestedPartitions(request);
+        var _ = ReplicaSizeScanner.of(
                         replicas,
-                        replica -> has(wanted, replica.topic(), replica.key().partition()),
-                        DescribeLogDirsHandler::sized)
-                .thenCombineAsync(replicas.gather(part -> futures(part, wanted)), this::response, io)
+                        replica -> isRequested(requested, replica.topic(), replica.key().partition()),
+                        DescribeLogDirsHandler::replicaSize)
+                .thenCombineAsync(replicas.gather(part -> futures(part, requested)), this::response, io)
                 .exceptionally(_ ->
-                        new DescribeLogDirsResponse(0, context.apiVersion() >= WHOLE_ERROR ? UNKNOWN : 0, List.of()))
+                        new DescribeLogDirsResponse(0, context.apiVersion() >= TOP_LEVEL_ERROR_VERSION ? UNKNOWN : 0, List.of()))
                 .thenAccept(responder::reply);
     }
 
     /** Null: all. */
-    private static @Nullable Map<String, Set<Integer>> wanted(DescribeLogDirsRequest request) {
+    private static @Nullable Map<String, Set<Integer>> requestedPartitions(DescribeLogDirsRequest request) {
         @Nullable List<DescribableLogDirTopic> topics = request.topics();
         if (topics == null) {
             return null;
         }
-        Map<String, Set<Integer>> wanted = new HashMap<>();
+        Map<String, Set<Integer>> requested = new HashMap<>();
         for (DescribableLogDirTopic topic : topics) {
-            wanted.computeIfAbsent(topic.topic(), _ -> new HashSet<>()).addAll(topic.partitions());
+            requested.computeIfAbsent(topic.topic(), _ -> new HashSet<>()).addAll(topic.partitions());
         }
-        return wanted;
+        return requested;
     }
 
-    private static boolean has(@Nullable Map<String, Set<Integer>> wanted, String topic, int partition) {
-        return wanted == null || wanted.getOrDefault(topic, Set.of()).contains(partition);
+    private static boolean isRequested(@Nullable Map<String, Set<Integer>> requested, String topic, int partition) {
+        return requested == null || requested.getOrDefault(topic, Set.of()).contains(partition);
     }
 
-    private static Sized sized(PartitionAccess access, long bytes) {
+    private static ReplicaSize replicaSize(PartitionAccess access, long bytes) {
         long lag = Math.max(0, access.replica().highWatermark() - access.log().logEndOffset());
-        return new Sized(
+        return new ReplicaSize(
                 Objects.requireNonNull(access.log().directory().getParent(), "a log is in a log directory"),
                 access.topic(),
                 new DescribeLogDirsPartition(access.key().partition(), bytes, lag, false));
     }
 
-    private static List<FutureReplica> futures(ShardReplicas part, @Nullable Map<String, Set<Integer>> wanted) {
-        return part.futures().stream()
-                .filter(f -> has(wanted, f.topic(), f.partition()))
+    private static List<FutureReplica> futures(ShardReplicas part, @Nullable Map<String, Set<Integer>> requested) {
+        return part.futureReplicas().stream()
+                .filter(f -> isRequested(requested, f.topic(), f.partition()))
                 .toList();
     }
 
-    private DescribeLogDirsResponse response(List<Sized> sizes, List<List<FutureReplica>> futures) {
+    private DescribeLogDirsResponse response(List<ReplicaSize> sizes, List<List<FutureReplica>> futures) {
         Map<Path, Map<String, List<DescribeLogDirsPartition>>> byDirectory = new TreeMap<>();
         Map<UUID, Path> paths = new HashMap<>();
         Set<Path> offline = new TreeSet<>();
-        for (LogDirs.State state : replicas.directories().states()) {
+        for (ConfiguredLogDirs.State state : replicas.directories().states()) {
             if (state.online()) {
                 byDirectory.put(state.path(), new TreeMap<>());
                 paths.put(state.id(), state.path());
@@ -137,12 +137,12 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
                                 future.partition(), future.sizeInBytes(), future.lag(), true));
             }
         }
-        for (Sized sized : sizes) {
-            if (!offline.contains(sized.directory)) {
+        for (ReplicaSize replicaSize : sizes) {
+            if (!offline.contains(replicaSize.directory)) {
                 byDirectory
-                        .computeIfAbsent(sized.directory, _ -> new TreeMap<>())
-                        .computeIfAbsent(sized.topic, _ -> new ArrayList<>())
-                        .add(sized.partition);
+                        .computeIfAbsent(replicaSize.directory, _ -> new TreeMap<>())
+                        .computeIfAbsent(replicaSize.topic, _ -> new ArrayList<>())
+                        .add(replicaSize.partition);
             }
         }
         List<Path> cordoned =
@@ -182,6 +182,6 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
     public Optional<Response> failure(
             RequestContext context, DescribeLogDirsRequest request, ErrorCode error, String message) {
         return Optional.of(
-                new DescribeLogDirsResponse(0, context.apiVersion() >= WHOLE_ERROR ? error.code() : 0, List.of()));
+                new DescribeLogDirsResponse(0, context.apiVersion() >= TOP_LEVEL_ERROR_VERSION ? error.code() : 0, List.of()));
     }
 }

@@ -4,7 +4,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /** DescribeProducers: which idempotent producers a partition's replica knows, and what they have open. */
 final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest> {
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
 
-    DescribeProducersHandler(ReplicaService replicas, MetadataView metadata) {
+    DescribeProducersHandler(ReplicaManager replicas, MetadataView metadata) {
         this.replicas = replicas;
         this.metadata = metadata;
     }
@@ -49,18 +49,18 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
     @Override
     public void handle(RequestContext context, DescribeProducersRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        Scatter<PartitionResponse> scatter = new Scatter<>(replicas);
+        PartitionScatterGather<PartitionResponse> scatter = new PartitionScatterGather<>(replicas);
         for (TopicRequest topic : request.topics()) {
             Optional<TopicImage> found = image.topic(topic.name());
             for (int partition : topic.partitionIndexes()) {
-                scatter.ask(
+                scatter.add(
                         found,
                         partition,
                         failed(partition, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
                         access -> describe(partition, access));
             }
         }
-        scatter.run(answers -> responder.reply(answer(request, answers)));
+        scatter.run(results -> responder.reply(response(request, results)));
     }
 
     /** Any replica tells, so that operators can compare them. */
@@ -89,10 +89,10 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
                 .build();
     }
 
-    private static DescribeProducersResponse answer(DescribeProducersRequest request, List<PartitionResponse> all) {
+    private static DescribeProducersResponse response(DescribeProducersRequest request, List<PartitionResponse> all) {
         return new DescribeProducersResponse(
                 0,
-                Scatter.byTopic(
+                PartitionScatterGather.byTopic(
                         request.topics(),
                         topic -> topic.partitionIndexes().size(),
                         all,
@@ -102,7 +102,7 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
     @Override
     public Optional<Response> failure(
             RequestContext context, DescribeProducersRequest request, ErrorCode error, String message) {
-        return Optional.of(answer(
+        return Optional.of(response(
                 request,
                 request.topics().stream()
                         .flatMap(topic -> topic.partitionIndexes().stream())

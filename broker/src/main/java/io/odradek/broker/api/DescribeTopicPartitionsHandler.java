@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DescribeTopicPartitionsHandler implements ApiHandler<DescribeTopicPartitionsRequest> {
     private final MetadataView metadata;
-    private final int partitionsMax;
+    private final int maxPartitions;
 
     /**
-     * @param partitionsMax partitions in one page, whatever the client asks for
+     * @param maxPartitions partitions in one page, whatever the client asks for
      */
-    public DescribeTopicPartitionsHandler(MetadataView metadata, int partitionsMax) {
+    public DescribeTopicPartitionsHandler(MetadataView metadata, int maxPartitions) {
         this.metadata = metadata;
-        this.partitionsMax = partitionsMax;
+        this.maxPartitions = maxPartitions;
     }
 
     @Override
@@ -56,18 +56,18 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
 
     @Override
     public void handle(RequestContext context, DescribeTopicPartitionsRequest request, Responder responder) {
-        ClusterView view = new ClusterView(metadata.current(), context.listener());
+        ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());
         DescribeTopicPartitionsRequest.@Nullable Cursor cursor = request.cursor();
         if (cursor != null && !isValid(cursor, request)) {
             responder.reply(
                     failure(context, request, ErrorCode.INVALID_REQUEST, "").orElseThrow());
             return;
         }
-        int room = Math.clamp(request.responsePartitionLimit(), 1, partitionsMax);
+        int remaining = Math.clamp(request.responsePartitionLimit(), 1, maxPartitions);
         List<DescribeTopicPartitionsResponseTopic> topics = new ArrayList<>();
         @Nullable Cursor next = null;
         for (String name : names(view.image(), request)) {
-            if (room == 0) {
+            if (remaining == 0) {
                 next = new Cursor(name, 0);
                 break;
             }
@@ -80,18 +80,18 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
                                         ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
                                         : ErrorCode.INVALID_TOPIC_EXCEPTION)
                         .toBuilder()
-                        .topicAuthorizedOperations(Authorized.TOPIC)
+                        .topicAuthorizedOperations(AuthorizedOperations.TOPIC)
                         .build());
                 continue;
             }
             int count = topic.get().partitions().size();
-            int to = Math.min(count, Math.max(0, from) + room);
+            int to = Math.min(count, Math.max(0, from) + remaining);
             List<DescribeTopicPartitionsResponsePartition> partitions = new ArrayList<>();
             for (int i = Math.max(0, from); i < to; i++) {
                 partitions.add(partition(view, topic.get().partitions().get(i)));
             }
             topics.add(topic(topic.get(), partitions));
-            room -= partitions.size();
+            remaining -= partitions.size();
             if (to < count) {
                 next = new Cursor(name, to);
                 break;
@@ -129,12 +129,12 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
                 .topicId(topic.id())
                 .isInternal(TopicNames.isInternal(topic.name()))
                 .partitions(partitions)
-                .topicAuthorizedOperations(Authorized.TOPIC)
+                .topicAuthorizedOperations(AuthorizedOperations.TOPIC)
                 .build();
     }
 
-    private static DescribeTopicPartitionsResponsePartition partition(ClusterView view, PartitionImage partition) {
-        ErrorCode error = PartitionStates.leaderError(view, partition, true);
+    private static DescribeTopicPartitionsResponsePartition partition(ListenerClusterView view, PartitionImage partition) {
+        ErrorCode error = PartitionLeaderErrors.leaderError(view, partition, true);
         return DescribeTopicPartitionsResponsePartition.builder()
                 .errorCode(error.code())
                 .partitionIndex(partition.partition())

@@ -57,22 +57,22 @@ public final class DescribeUserScramCredentialsHandler implements ApiHandler<Des
             known.computeIfAbsent(entry.getKey().user(), _ -> new TreeMap<>())
                     .put(entry.getKey().mechanism(), entry.getValue().iterations());
         }
-        @Nullable List<UserName> asked = request.users();
-        Map<String, Integer> times = new LinkedHashMap<>();
-        if (asked == null || asked.isEmpty()) {
-            new TreeSet<>(known.keySet()).forEach(user -> times.put(user, 1));
+        @Nullable List<UserName> requested = request.users();
+        Map<String, Integer> occurrences = new LinkedHashMap<>();
+        if (requested == null || requested.isEmpty()) {
+            new TreeSet<>(known.keySet()).forEach(user -> occurrences.put(user, 1));
         } else {
-            asked.forEach(user -> times.merge(user.name(), 1, Integer::sum));
+            requested.forEach(user -> occurrences.merge(user.name(), 1, Integer::sum));
         }
         List<DescribeUserScramCredentialsResult> results = new ArrayList<>();
-        times.forEach((user, count) -> results.add(result(user, count, known.get(user))));
+        occurrences.forEach((user, count) -> results.add(result(user, count, known.get(user))));
         responder.reply(
                 DescribeUserScramCredentialsResponse.builder().results(results).build());
     }
 
     private static DescribeUserScramCredentialsResult result(
-            String user, int times, @Nullable Map<Integer, Integer> credentials) {
-        if (times > 1) {
+            String user, int occurrences, @Nullable Map<Integer, Integer> credentials) {
+        if (occurrences > 1) {
             return failed(user, ErrorCode.DUPLICATE_RESOURCE, "User '%s' is named twice.");
         }
         if (credentials == null) {
@@ -91,14 +91,14 @@ public final class DescribeUserScramCredentialsHandler implements ApiHandler<Des
     @Override
     public Optional<Response> failure(
             RequestContext context, DescribeUserScramCredentialsRequest request, ErrorCode error, String message) {
-        @Nullable List<UserName> asked = request.users();
+        @Nullable List<UserName> requested = request.users();
         return Optional.of(DescribeUserScramCredentialsResponse.builder()
                 .errorCode(error.code())
                 .errorMessage(message)
                 .results(
-                        asked == null
+                        requested == null
                                 ? List.of()
-                                : asked.stream()
+                                : requested.stream()
                                         .map(user -> failed(user.name(), error, message))
                                         .toList())
                 .build());

@@ -1,6 +1,6 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.fetch.FetchSessions;
+import io.odradek.broker.fetch.FetchSessionCache;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -19,17 +19,17 @@ import java.util.Optional;
 
 /** Fetch, of consumers and followers: brings each request to the shard that keeps its session. */
 final class FetchHandler implements ApiHandler<FetchRequest> {
-    private static final short COMPARES_LOGS = 12;
-    private static final short REPLICA_STATE = 15;
+    private static final short LAST_FETCHED_EPOCH_VERSION = 12;
+    private static final short REPLICA_STATE_VERSION = 15;
     private static final int CONSUMER = -1;
 
     private final PartitionShards shards;
-    private final List<FetchSessions> sessions;
+    private final List<FetchSessionCache> sessions;
 
     /**
      * @param sessions one for each shard, in order
      */
-    FetchHandler(PartitionShards shards, List<FetchSessions> sessions) {
+    FetchHandler(PartitionShards shards, List<FetchSessionCache> sessions) {
         this.shards = shards;
         this.sessions = sessions;
     }
@@ -53,17 +53,17 @@ final class FetchHandler implements ApiHandler<FetchRequest> {
     @Override
     public void handle(RequestContext context, FetchRequest request, Responder responder) {
         int replica =
-                context.apiVersion() >= REPLICA_STATE ? request.replicaState().replicaId() : request.replicaId();
-        int home = sessions.get(shards.indexOf(context.shard())).home(request);
-        responder.worksOn(shards.shard(home));
-        FetchSessions keeper = sessions.get(home);
+                context.apiVersion() >= REPLICA_STATE_VERSION ? request.replicaState().replicaId() : request.replicaId();
+        int owner = sessions.get(shards.indexOf(context.shard())).shardIndexOf(request);
+        responder.worksOn(shards.shard(owner));
+        FetchSessionCache cache = sessions.get(owner);
         // Ids below -1 are those of tools that look at followers; they fetch like consumers.
         // Nor does a follower of ours fetch in a version that cannot compare logs.
-        int follower = context.apiVersion() >= COMPARES_LOGS ? Math.max(-1, replica) : CONSUMER;
-        if (shards.shard(home) == context.shard()) {
-            keeper.fetch(context, request, responder, follower);
+        int follower = context.apiVersion() >= LAST_FETCHED_EPOCH_VERSION ? Math.max(-1, replica) : CONSUMER;
+        if (shards.shard(owner) == context.shard()) {
+            cache.fetch(context, request, responder, follower);
         } else {
-            shards.shard(home).execute(() -> keeper.fetch(context, request, responder, follower));
+            shards.shard(owner).execute(() -> cache.fetch(context, request, responder, follower));
         }
     }
 

@@ -28,19 +28,19 @@ import org.jspecify.annotations.Nullable;
  * the image has it now. The first request has that topic created.
  */
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest> {
-    private static final short SEVERAL = 4;
+    private static final short BATCHED_VERSION = 4;
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
-    private static final short KNOWS_SHARE_KEYS = 6;
+    private static final short SHARE_KEY_VERSION = 6;
     private static final Pattern SHARE_KEY = Pattern.compile("(?s).+:[\\w-]{22}:\\d{1,10}");
     private static final String SHARE_KEY_FORMAT = "A share key needs version 6 and the form group:topicId:partition.";
 
-    private static final long FAILURE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long FAILURE_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final MetadataView metadata;
-    private final InternalTopics topics;
-    private final Map<Byte, InternalTopics.Plan> plans;
+    private final InternalTopicCreator topics;
+    private final Map<Byte, InternalTopicCreator.TopicSpec> specs;
 
     /**
      * @param groups the topic that groups are kept in
@@ -49,13 +49,13 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
      */
     public FindCoordinatorHandler(
             MetadataView metadata,
-            InternalTopics topics,
-            InternalTopics.Plan groups,
-            InternalTopics.Plan transactions,
-            InternalTopics.Plan shares) {
+            InternalTopicCreator topics,
+            InternalTopicCreator.TopicSpec groups,
+            InternalTopicCreator.TopicSpec transactions,
+            InternalTopicCreator.TopicSpec shares) {
         this.metadata = metadata;
         this.topics = topics;
-        this.plans = Map.of(GROUP, groups, TRANSACTION, transactions, SHARE, shares);
+        this.specs = Map.of(GROUP, groups, TRANSACTION, transactions, SHARE, shares);
     }
 
     @Override
@@ -75,33 +75,33 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
     @Override
     public void handle(RequestContext context, FindCoordinatorRequest request, Responder responder) {
-        InternalTopics.@Nullable Plan plan = plans.get(request.keyType());
-        boolean failedBefore = plan != null
-                && !topics.lastFailure(plan).isEmpty()
-                && metadata.current().topic(plan.name()).isEmpty();
-        FindCoordinatorResponse response = answer(
+        InternalTopicCreator.@Nullable TopicSpec spec = specs.get(request.keyType());
+        boolean failedBefore = spec != null
+                && !topics.lastFailure(spec).isEmpty()
+                && metadata.current().topic(spec.name()).isEmpty();
+        FindCoordinatorResponse response = response(
                 context,
-                asked(context, request).stream()
-                        .map(key -> plan == null
+                requestedKeys(context, request).stream()
+                        .map(key -> spec == null
                                 ? unknownType(request.keyType(), key)
                                 : request.keyType() == SHARE && !isShareKey(context, key)
                                         ? failed(key, ErrorCode.INVALID_REQUEST, SHARE_KEY_FORMAT)
-                                        : find(context, plan, key))
+                                        : find(context, spec, key))
                         .toList());
         if (!failedBefore) {
             responder.reply(response);
         } else {
             // Java's admin client asks again without a pause.
-            context.shard().schedule(() -> responder.reply(response), FAILURE_PAUSE_NANOS);
+            context.shard().schedule(() -> responder.reply(response), FAILURE_BACKOFF_NANOS);
         }
     }
 
-    private static List<String> asked(RequestContext context, FindCoordinatorRequest request) {
-        return context.apiVersion() >= SEVERAL ? request.coordinatorKeys() : List.of(request.key());
+    private static List<String> requestedKeys(RequestContext context, FindCoordinatorRequest request) {
+        return context.apiVersion() >= BATCHED_VERSION ? request.coordinatorKeys() : List.of(request.key());
     }
 
     private static boolean isShareKey(RequestContext context, String key) {
-        return context.apiVersion() >= KNOWS_SHARE_KEYS
+        return context.apiVersion() >= SHARE_KEY_VERSION
                 && SHARE_KEY.matcher(key).matches();
     }
 
@@ -112,46 +112,46 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                 "Coordinators of key type " + keyType + " are not served by this version.");
     }
 
-    private Coordinator find(RequestContext context, InternalTopics.Plan plan, String key) {
+    private Coordinator find(RequestContext context, InternalTopicCreator.TopicSpec spec, String key) {
         ClusterImage image = metadata.current();
-        Optional<TopicImage> topic = image.topic(plan.name());
+        Optional<TopicImage> topic = image.topic(spec.name());
         if (topic.isEmpty()) {
-            String failure = topics.lastFailure(plan);
-            topics.create(context, plan, image.brokers().size());
+            String failure = topics.lastFailure(spec);
+            topics.create(context, spec, image.brokers().size());
             return failed(
                     key,
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                     failure.isEmpty()
-                            ? "The topic " + plan.name() + " is about to be created."
-                            : "The topic %s cannot be created: %s".formatted(plan.name(), failure));
+                            ? "The topic " + spec.name() + " is about to be created."
+                            : "The topic %s cannot be created: %s".formatted(spec.name(), failure));
         }
-        int number = CoordinatorTopics.partitionOf(key, topic.get().partitions().size());
-        PartitionImage partition = topic.get().partitions().get(number);
+        int partitionIndex = CoordinatorTopics.partitionOf(key, topic.get().partitions().size());
+        PartitionImage partition = topic.get().partitions().get(partitionIndex);
         @Nullable BrokerImage leader = image.brokers().get(partition.leader());
         if (leader == null || leader.fenced()) {
             return failed(
                     key,
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                    "Partition %s-%d has no leader.".formatted(plan.name(), number));
+                    "Partition %s-%d has no leader.".formatted(spec.name(), partitionIndex));
         }
         return leader.endpoint(context.listener())
-                .map(at -> coordinator(key, leader, at))
+                .map(endpoint -> coordinator(key, leader, endpoint))
                 .orElseGet(() -> failed(
                         key,
                         ErrorCode.COORDINATOR_NOT_AVAILABLE,
                         "Broker %d, the coordinator, has no listener %s.".formatted(leader.id(), context.listener())));
     }
 
-    private static Coordinator coordinator(String key, BrokerImage broker, BrokerImage.Endpoint at) {
-        return new Coordinator(key, broker.id(), at.host(), at.port(), (short) 0, "");
+    private static Coordinator coordinator(String key, BrokerImage broker, BrokerImage.Endpoint endpoint) {
+        return new Coordinator(key, broker.id(), endpoint.host(), endpoint.port(), (short) 0, "");
     }
 
     private static Coordinator failed(String key, ErrorCode error, String message) {
         return new Coordinator(key, -1, "", -1, error.code(), message);
     }
 
-    private static FindCoordinatorResponse answer(RequestContext context, List<Coordinator> found) {
-        if (context.apiVersion() >= SEVERAL) {
+    private static FindCoordinatorResponse response(RequestContext context, List<Coordinator> found) {
+        if (context.apiVersion() >= BATCHED_VERSION) {
             return FindCoordinatorResponse.builder().coordinators(found).build();
         }
         Coordinator one = found.getFirst();
@@ -168,9 +168,9 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     @Override
     public Optional<Response> failure(
             RequestContext context, FindCoordinatorRequest request, ErrorCode error, String message) {
-        return Optional.of(answer(
+        return Optional.of(response(
                 context,
-                asked(context, request).stream()
+                requestedKeys(context, request).stream()
                         .map(key -> failed(key, error, message))
                         .toList()));
     }

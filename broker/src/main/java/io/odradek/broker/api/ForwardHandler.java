@@ -1,6 +1,6 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.api.Forwarder.Outcome;
+import io.odradek.broker.api.ControllerForwarder.Outcome;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -15,20 +15,20 @@ import java.util.function.Consumer;
 final class ForwardHandler<Q extends Request> implements ApiHandler<Q> {
 
     /** The response in which everything {@code request} asked for failed. */
-    interface Failure<Q> {
+    interface ErrorResponseFactory<Q> {
         Response of(Q request, short version, ErrorCode error, String message);
     }
 
     private final ApiKey key;
     private final short maxVersion;
-    private final Forwarder forwarder;
-    private final Failure<Q> failure;
+    private final ControllerForwarder forwarder;
+    private final ErrorResponseFactory<Q> errorResponseFactory;
 
-    ForwardHandler(ApiKey key, int maxVersion, Forwarder forwarder, Failure<Q> failure) {
+    ForwardHandler(ApiKey key, int maxVersion, ControllerForwarder forwarder, ErrorResponseFactory<Q> errorResponseFactory) {
         this.key = key;
         this.maxVersion = (short) maxVersion;
         this.forwarder = forwarder;
-        this.failure = failure;
+        this.errorResponseFactory = errorResponseFactory;
     }
 
     @Override
@@ -48,24 +48,24 @@ final class ForwardHandler<Q extends Request> implements ApiHandler<Q> {
 
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
-        ask(context, request, responder::reply);
+        forward(context, request, responder::reply);
     }
 
     /** The same, where the answer is a part of another one. */
-    void ask(RequestContext context, Q request, Consumer<Response> answer) {
+    void forward(RequestContext context, Q request, Consumer<Response> callback) {
         forwarder.forward(
                 context,
                 request,
-                outcome -> answer.accept(
+                outcome -> callback.accept(
                         switch (outcome) {
-                            case Outcome.Answered(Response response) -> response;
+                            case Outcome.Responded(Response response) -> response;
                             case Outcome.Failed(ErrorCode error, String message) ->
-                                failure.of(request, context.apiVersion(), error, message);
+                                errorResponseFactory.of(request, context.apiVersion(), error, message);
                         }));
     }
 
     @Override
     public Optional<Response> failure(RequestContext context, Q request, ErrorCode error, String message) {
-        return Optional.of(failure.of(request, context.apiVersion(), error, message));
+        return Optional.of(errorResponseFactory.of(request, context.apiVersion(), error, message));
     }
 }

@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
 /** The APIs that brokers forward, as a controller's authorizer needs them: it reports a refused part as a broker would. */
 public final class ForwardedApis {
     private static final Map<ApiKey, Api<?>> BY_KEY = Stream.of(
-                    AdminApis.forwarded(), AccessApis.forwarded(), TokenApis.forwarded())
+                    AdminApis.forwarded(), SecurityAdminApis.forwarded(), DelegationTokenHandlers.forwarded())
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(Api::key, api -> api));
 
     /** The response in which every part of a request failed. */
-    interface Failure<Q> {
+    interface ErrorResponseFactory<Q> {
         Response of(RequestContext context, Q request, ErrorCode error, String message);
     }
 
-    record Api<Q extends Request>(ApiKey key, Failure<Q> failure) {
-        static <Q extends Request> Api<Q> of(ApiKey key, ForwardHandler.Failure<Q> failure) {
+    record Api<Q extends Request>(ApiKey key, ErrorResponseFactory<Q> errorResponseFactory) {
+        static <Q extends Request> Api<Q> of(ApiKey key, ForwardHandler.ErrorResponseFactory<Q> errorResponseFactory) {
             return new Api<>(
                     key,
-                    (context, request, error, message) -> failure.of(request, context.apiVersion(), error, message));
+                    (context, request, error, message) -> errorResponseFactory.of(request, context.apiVersion(), error, message));
         }
     }
 
@@ -41,10 +41,10 @@ public final class ForwardedApis {
     @SuppressWarnings("unchecked") // The caller decodes the request by the same key.
     public static @Nullable ApiHandler<Request> handler(ApiKey key, BiConsumer<Request, Responder> execute) {
         @Nullable Api<?> api = BY_KEY.get(key);
-        return api == null ? null : new Handler(key, (Failure<Request>) api.failure(), execute);
+        return api == null ? null : new Handler(key, (ErrorResponseFactory<Request>) api.errorResponseFactory(), execute);
     }
 
-    private record Handler(ApiKey key, Failure<Request> refusal, BiConsumer<Request, Responder> execute)
+    private record Handler(ApiKey key, ErrorResponseFactory<Request> errorResponse, BiConsumer<Request, Responder> execute)
             implements ApiHandler<Request> {
         @Override
         public short minVersion() {
@@ -63,7 +63,7 @@ public final class ForwardedApis {
 
         @Override
         public Optional<Response> failure(RequestContext context, Request request, ErrorCode error, String message) {
-            return Optional.of(refusal.of(context, request, error, message));
+            return Optional.of(errorResponse.of(context, request, error, message));
         }
     }
 }

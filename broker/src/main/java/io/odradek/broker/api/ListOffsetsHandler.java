@@ -4,13 +4,13 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.log.io.ColdRead;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.TimestampedOffset;
@@ -39,14 +39,14 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     private static final long EARLIEST_LOCAL = -4;
     private static final long LATEST_TIERED = -5;
     private static final long EARLIEST_PENDING_UPLOAD = -6;
-    private static final short OFFSET_NOT_AVAILABLE = 5;
-    private static final short LEADER_EPOCH = 4;
+    private static final short OFFSET_NOT_AVAILABLE_VERSION = 5;
+    private static final short LEADER_EPOCH_VERSION = 4;
     private static final byte READ_COMMITTED = 1;
 
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
 
-    ListOffsetsHandler(ReplicaService replicas, MetadataView metadata) {
+    ListOffsetsHandler(ReplicaManager replicas, MetadataView metadata) {
         this.replicas = replicas;
         this.metadata = metadata;
     }
@@ -69,23 +69,23 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     @Override
     public void handle(RequestContext context, ListOffsetsRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        Scatter<ListOffsetsPartitionResponse> scatter = new Scatter<>(replicas);
+        PartitionScatterGather<ListOffsetsPartitionResponse> scatter = new PartitionScatterGather<>(replicas);
         short version = context.apiVersion();
         for (ListOffsetsTopic topic : request.topics()) {
             Optional<TopicImage> found = image.topic(topic.name());
-            for (ListOffsetsPartition asked : topic.partitions()) {
-                Impatience looks = new Impatience();
-                boolean supported = asked.timestamp() >= lowestTimestamp(version);
-                scatter.ask(
+            for (ListOffsetsPartition requested : topic.partitions()) {
+                NonBlockingReader nonBlocking = new NonBlockingReader();
+                boolean supported = requested.timestamp() >= lowestTimestamp(version);
+                scatter.add(
                         supported ? found : Optional.empty(),
-                        asked.partitionIndex(),
+                        requested.partitionIndex(),
                         failed(
-                                asked.partitionIndex(),
+                                requested.partitionIndex(),
                                 supported ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.UNSUPPORTED_VERSION),
-                        access -> answer(access, asked, Reader.of(request), version, looks));
+                        access -> lookUp(access, requested, Isolation.of(request), version, nonBlocking));
             }
         }
-        scatter.run(answers -> responder.reply(response(request, answers)));
+        scatter.run(results -> responder.reply(response(request, results)));
     }
 
     /** The last of the special timestamps that a version has. Version 0 takes any negative one as a time. */
@@ -101,13 +101,13 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     }
 
     /** Who asks, and so up to where there are records for it. */
-    private enum Reader {
+    private enum Isolation {
         FOLLOWER,
         CONSUMER,
         /** Sees nothing of transactions that are open. */
         COMMITTED;
 
-        static Reader of(ListOffsetsRequest request) {
+        static Isolation of(ListOffsetsRequest request) {
             if (request.replicaId() >= 0) {
                 return FOLLOWER;
             }
@@ -124,13 +124,13 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     }
 
     private static ListOffsetsResponse response(
-            ListOffsetsRequest request, List<ListOffsetsPartitionResponse> answers) {
+            ListOffsetsRequest request, List<ListOffsetsPartitionResponse> results) {
         return new ListOffsetsResponse(
                 0,
-                Scatter.byTopic(
+                PartitionScatterGather.byTopic(
                         request.topics(),
                         topic -> topic.partitions().size(),
-                        answers,
+                        results,
                         (topic, found) -> new ListOffsetsTopicResponse(topic.name(), found)));
     }
 
@@ -141,33 +141,33 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
                 .build();
     }
 
-    private static ListOffsetsPartitionResponse answer(
+    private static ListOffsetsPartitionResponse lookUp(
             @Nullable PartitionAccess access,
-            ListOffsetsPartition asked,
-            Reader reader,
+            ListOffsetsPartition requested,
+            Isolation isolation,
             short version,
-            Impatience looks)
-            throws ColdRead {
-        int partition = asked.partitionIndex();
+            NonBlockingReader nonBlocking)
+            throws PageCacheMissException {
+        int partition = requested.partitionIndex();
         if (access == null) {
             return failed(partition, ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
         PartitionReplica replica = access.replica();
-        ErrorCode gate = replica.leaderGate(asked.currentLeaderEpoch());
-        if (gate != ErrorCode.NONE) {
-            return failed(partition, gate);
+        ErrorCode error = replica.checkLeader(requested.currentLeaderEpoch());
+        if (error != ErrorCode.NONE) {
+            return failed(partition, error);
         }
-        boolean committedOnly = reader != Reader.FOLLOWER && asked.timestamp() != EARLIEST;
+        boolean committedOnly = isolation != Isolation.FOLLOWER && requested.timestamp() != EARLIEST;
         if (committedOnly && !replica.watermarkIsCurrent()) {
             // What earlier leaders committed is not known yet; the answer could go back.
             return failed(
                     partition,
-                    version >= OFFSET_NOT_AVAILABLE ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE);
+                    version >= OFFSET_NOT_AVAILABLE_VERSION ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE);
         }
         try {
-            return looks.look(() -> version == 0
-                    ? findOldStyle(access, asked, reader)
-                    : find(partition, access, asked.timestamp(), reader, version));
+            return nonBlocking.tryRead(() -> version == 0
+                    ? findOldStyle(access, requested, isolation)
+                    : find(partition, access, requested.timestamp(), isolation, version));
         } catch (LogException e) {
             LOG.warn("Offsets of {} cannot be told.", access.key(), e);
             return failed(partition, version == 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
@@ -175,23 +175,23 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     }
 
     private static ListOffsetsPartitionResponse findOldStyle(
-            PartitionAccess access, ListOffsetsPartition asked, Reader reader) throws LogException {
+            PartitionAccess access, ListOffsetsPartition requested, Isolation isolation) throws LogException {
         long end = access.log().logEndOffset();
         return ListOffsetsPartitionResponse.builder()
-                .partitionIndex(asked.partitionIndex())
-                .oldStyleOffsets(OldOffsets.before(
-                        asked.timestamp(),
-                        asked.maxNumOffsets(),
+                .partitionIndex(requested.partitionIndex())
+                .oldStyleOffsets(LegacyOffsetLookup.before(
+                        requested.timestamp(),
+                        requested.maxNumOffsets(),
                         access.log().segmentStarts(),
                         end,
-                        reader.limit(access)))
+                        isolation.limit(access)))
                 .build();
     }
 
     private static ListOffsetsPartitionResponse find(
-            int partition, PartitionAccess access, long timestamp, Reader reader, short version) throws LogException {
+            int partition, PartitionAccess access, long timestamp, Isolation isolation, short version) throws LogException {
         PartitionLog records = access.log();
-        long limit = reader.limit(access);
+        long limit = isolation.limit(access);
         if (timestamp == LATEST) {
             return found(
                     partition, new TimestampedOffset(limit, -1, access.replica().leaderEpoch()), version);
@@ -224,7 +224,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
                 .partitionIndex(partition)
                 .offset(at.offset())
                 .timestamp(at.timestamp())
-                .leaderEpoch(version >= LEADER_EPOCH ? at.leaderEpoch() : -1)
+                .leaderEpoch(version >= LEADER_EPOCH_VERSION ? at.leaderEpoch() : -1)
                 .build();
     }
 

@@ -13,7 +13,7 @@ public interface LogLevels {
     Map<String, String> all();
 
     /** Why {@link #set} would refuse that: a sentence. */
-    Optional<String> flaw(String logger, String level);
+    Optional<String> validate(String logger, String level);
 
     /**
      * Until the process ends.

@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 /** Metadata: the brokers, the topics, and who leads their partitions. */
 public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     private final MetadataView metadata;
-    private final AutoTopics autoTopics;
+    private final AutoTopicCreator autoTopicCreator;
     private final int nodeId;
 
-    public MetadataHandler(MetadataView metadata, AutoTopics autoTopics, int nodeId) {
+    public MetadataHandler(MetadataView metadata, AutoTopicCreator autoTopicCreator, int nodeId) {
         this.metadata = metadata;
-        this.autoTopics = autoTopics;
+        this.autoTopicCreator = autoTopicCreator;
         this.nodeId = nodeId;
     }
 
@@ -58,9 +58,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     public void handle(RequestContext context, MetadataRequest request, Responder responder) {
         Set<String> missing = missing(request, metadata.current());
         if (missing.isEmpty()) {
-            responder.reply(answer(context, request, Map.of()));
+            responder.reply(response(context, request, Map.of()));
         } else {
-            autoTopics.create(context, missing, failures -> responder.reply(answer(context, request, failures)));
+            autoTopicCreator.create(context, missing, failures -> responder.reply(response(context, request, failures)));
         }
     }
 
@@ -68,7 +68,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     private Set<String> missing(MetadataRequest request, ClusterImage image) {
         Set<String> missing = new LinkedHashSet<>();
         @Nullable List<MetadataRequestTopic> topics = request.topics();
-        if (topics == null || !autoTopics.enabled() || !request.allowAutoTopicCreation()) {
+        if (topics == null || !autoTopicCreator.enabled() || !request.allowAutoTopicCreation()) {
             return missing;
         }
         for (MetadataRequestTopic topic : topics) {
@@ -84,19 +84,19 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         return missing;
     }
 
-    private MetadataResponse answer(RequestContext context, MetadataRequest request, Map<String, ErrorCode> failures) {
-        ClusterView view = new ClusterView(metadata.current(), context.listener());
+    private MetadataResponse response(RequestContext context, MetadataRequest request, Map<String, ErrorCode> failures) {
+        ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());
         short version = context.apiVersion();
         List<MetadataResponseTopic> topics = new ArrayList<>();
-        @Nullable List<MetadataRequestTopic> asked = request.topics();
-        boolean all = asked == null || (version == 0 && asked.isEmpty());
-        int operations = request.includeTopicAuthorizedOperations() ? Authorized.TOPIC : Authorized.NOT_ASKED;
+        @Nullable List<MetadataRequestTopic> requested = request.topics();
+        boolean all = requested == null || (version == 0 && requested.isEmpty());
+        int operations = request.includeTopicAuthorizedOperations() ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED;
         if (all) {
             for (TopicImage topic : view.image().topics().values()) {
                 topics.add(topic(view, topic, version, operations));
             }
-        } else if (asked != null) {
-            for (MetadataRequestTopic topic : new LinkedHashSet<>(asked)) {
+        } else if (requested != null) {
+            for (MetadataRequestTopic topic : new LinkedHashSet<>(requested)) {
                 topics.add(topic(view, topic, version, operations, failures));
             }
         }
@@ -107,11 +107,11 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 .controllerId(view.controllerId(nodeId))
                 .topics(topics)
                 .clusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations() ? Authorized.CLUSTER : Authorized.NOT_ASKED)
+                        request.includeClusterAuthorizedOperations() ? AuthorizedOperations.CLUSTER : AuthorizedOperations.OMITTED)
                 .build();
     }
 
-    private static MetadataResponseBroker broker(ClusterView.Node node) {
+    private static MetadataResponseBroker broker(ListenerClusterView.Node node) {
         return new MetadataResponseBroker(
                 node.id(),
                 node.endpoint().host(),
@@ -120,13 +120,13 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     }
 
     private static MetadataResponseTopic topic(
-            ClusterView view,
-            MetadataRequestTopic asked,
+            ListenerClusterView view,
+            MetadataRequestTopic requested,
             short version,
             int operations,
             Map<String, ErrorCode> failures) {
-        @Nullable String name = asked.name();
-        UUID id = asked.topicId();
+        @Nullable String name = requested.name();
+        UUID id = requested.topicId();
         if (!id.equals(Limits.ZERO_UUID)) {
             Optional<TopicImage> topic = view.image().topic(id);
             return topic.isPresent()
@@ -155,7 +155,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 .build();
     }
 
-    private static MetadataResponseTopic topic(ClusterView view, TopicImage topic, short version, int operations) {
+    private static MetadataResponseTopic topic(ListenerClusterView view, TopicImage topic, short version, int operations) {
         List<MetadataResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
         for (PartitionImage partition : topic.partitions()) {
@@ -170,8 +170,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 .build();
     }
 
-    private static MetadataResponsePartition partition(ClusterView view, PartitionImage partition, short version) {
-        ErrorCode error = PartitionStates.leaderError(view, partition, version >= 6);
+    private static MetadataResponsePartition partition(ListenerClusterView view, PartitionImage partition, short version) {
+        ErrorCode error = PartitionLeaderErrors.leaderError(view, partition, version >= 6);
         List<Integer> replicas = partition.replicas();
         List<Integer> isr = partition.isr();
         if (version == 0) {
@@ -201,9 +201,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     public Optional<Response> failure(
             RequestContext context, MetadataRequest request, ErrorCode error, String message) {
         List<MetadataResponseTopic> topics = new ArrayList<>();
-        @Nullable List<MetadataRequestTopic> asked = request.topics();
-        if (asked != null) {
-            for (MetadataRequestTopic topic : asked) {
+        @Nullable List<MetadataRequestTopic> requested = request.topics();
+        if (requested != null) {
+            for (MetadataRequestTopic topic : requested) {
                 topics.add(error(
                         error, topic.name() == null && context.apiVersion() < 12 ? "" : topic.name(), topic.topicId()));
             }

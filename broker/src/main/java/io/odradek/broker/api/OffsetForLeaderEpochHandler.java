@@ -4,7 +4,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** OffsetForLeaderEpoch: where an epoch ends, so that a client can tell whether it lost records. */
 final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLeaderEpochRequest> {
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
 
-    OffsetForLeaderEpochHandler(ReplicaService replicas, MetadataView metadata) {
+    OffsetForLeaderEpochHandler(ReplicaManager replicas, MetadataView metadata) {
         this.replicas = replicas;
         this.metadata = metadata;
     }
@@ -51,48 +51,48 @@ final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLeaderEpo
     @Override
     public void handle(RequestContext context, OffsetForLeaderEpochRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        Scatter<EpochEndOffset> scatter = new Scatter<>(replicas);
+        PartitionScatterGather<EpochEndOffset> scatter = new PartitionScatterGather<>(replicas);
         for (OffsetForLeaderTopic topic : request.topics()) {
             Optional<TopicImage> found = image.topic(topic.topic());
-            for (OffsetForLeaderPartition asked : topic.partitions()) {
-                scatter.ask(
+            for (OffsetForLeaderPartition requested : topic.partitions()) {
+                scatter.add(
                         found,
-                        asked.partition(),
-                        failed(asked.partition(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
-                        access -> answer(access, asked));
+                        requested.partition(),
+                        failed(requested.partition(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
+                        access -> epochEndOffset(access, requested));
             }
         }
-        scatter.run(answers -> responder.reply(response(request, answers)));
+        scatter.run(results -> responder.reply(response(request, results)));
     }
 
     private static EpochEndOffset failed(int partition, ErrorCode error) {
         return new EpochEndOffset(error.code(), partition, -1, -1);
     }
 
-    private static EpochEndOffset answer(@Nullable PartitionAccess access, OffsetForLeaderPartition asked) {
+    private static EpochEndOffset epochEndOffset(@Nullable PartitionAccess access, OffsetForLeaderPartition requested) {
         if (access == null) {
-            return failed(asked.partition(), ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            return failed(requested.partition(), ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
         PartitionReplica replica = access.replica();
-        ErrorCode gate = replica.leaderGate(asked.currentLeaderEpoch());
-        if (gate != ErrorCode.NONE) {
-            return failed(asked.partition(), gate);
+        ErrorCode error = replica.checkLeader(requested.currentLeaderEpoch());
+        if (error != ErrorCode.NONE) {
+            return failed(requested.partition(), error);
         }
-        if (asked.leaderEpoch() < 0 || asked.leaderEpoch() > replica.leaderEpoch()) {
-            return failed(asked.partition(), ErrorCode.NONE);
+        if (requested.leaderEpoch() < 0 || requested.leaderEpoch() > replica.leaderEpoch()) {
+            return failed(requested.partition(), ErrorCode.NONE);
         }
-        EpochEnd end = replica.epochEnd(asked.leaderEpoch());
-        return new EpochEndOffset(ErrorCode.NONE.code(), asked.partition(), end.epoch(), end.endOffset());
+        EpochEnd end = replica.epochEnd(requested.leaderEpoch());
+        return new EpochEndOffset(ErrorCode.NONE.code(), requested.partition(), end.epoch(), end.endOffset());
     }
 
     private static OffsetForLeaderEpochResponse response(
-            OffsetForLeaderEpochRequest request, List<EpochEndOffset> answers) {
+            OffsetForLeaderEpochRequest request, List<EpochEndOffset> results) {
         return new OffsetForLeaderEpochResponse(
                 0,
-                Scatter.byTopic(
+                PartitionScatterGather.byTopic(
                         request.topics(),
                         topic -> topic.partitions().size(),
-                        answers,
+                        results,
                         (topic, ends) -> new OffsetForLeaderTopicResult(topic.topic(), ends)));
     }
 

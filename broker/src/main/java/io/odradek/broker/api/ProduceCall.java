@@ -1,11 +1,11 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.convert.OldErrors;
+import io.odradek.broker.convert.LegacyErrorCodes;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.replica.partition.AckSink;
-import io.odradek.broker.replica.partition.AppendAnswer;
+import io.odradek.broker.replica.partition.AppendResultSink;
+import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ProduceRequest;
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the order of the request. Thread-safe: each is written by one shard only, and the count
  * publishes it.
  */
-final class ProduceCall implements AckSink {
-    private static final short LEADER_HINTS = 10;
+final class ProduceCall implements AppendResultSink {
+    private static final short LEADER_HINT_VERSION = 10;
     private static final AtomicIntegerFieldUpdater<ProduceCall> READERS =
             AtomicIntegerFieldUpdater.newUpdater(ProduceCall.class, "readers");
 
@@ -36,8 +36,8 @@ final class ProduceCall implements AckSink {
     private final ProduceRequest request;
     private final Responder responder;
     private final MetadataView metadata;
-    private final AtomicReferenceArray<@Nullable AppendAnswer> answers;
-    private final AtomicInteger left;
+    private final AtomicReferenceArray<@Nullable PartitionAppendResult> results;
+    private final AtomicInteger remaining;
 
     /** Shards that still read the request's records. */
     @SuppressWarnings("UnusedVariable") // It is read through READERS.
@@ -48,14 +48,14 @@ final class ProduceCall implements AckSink {
         this.request = request;
         this.responder = responder;
         this.metadata = metadata;
-        int parts = parts(request);
-        this.answers = new AtomicReferenceArray<>(parts);
+        int parts = partitionCount(request);
+        this.results = new AtomicReferenceArray<>(parts);
         // One more for the handler itself, so that nothing is answered while it still distributes.
-        this.left = new AtomicInteger(parts + 1);
+        this.remaining = new AtomicInteger(parts + 1);
     }
 
     /** How many partitions it names, each of which is answered. */
-    static int parts(ProduceRequest request) {
+    static int partitionCount(ProduceRequest request) {
         int parts = 0;
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             parts += topic.partitionData().size();
@@ -64,44 +64,44 @@ final class ProduceCall implements AckSink {
     }
 
     @Override
-    public void acked(int index, AppendAnswer answer) {
-        answers.setPlain(index, answer);
-        oneLess();
+    public void acked(int index, PartitionAppendResult result) {
+        results.setPlain(index, result);
+        countDown();
     }
 
-    /** One more shard will tell that it has {@link #taken} its records. Before any is asked to. */
+    /** One more shard will tell that it has {@link #onRecordsConsumed} its records. Before any is asked to. */
     void expectReader() {
         READERS.incrementAndGet(this);
     }
 
     @Override
-    public void taken() {
+    public void onRecordsConsumed() {
         if (READERS.decrementAndGet(this) == 0) {
             responder.recordsTaken();
         }
     }
 
-    void distributed() {
-        oneLess();
+    void dispatched() {
+        countDown();
     }
 
-    private void oneLess() {
-        if (left.decrementAndGet() > 0) {
+    private void countDown() {
+        if (remaining.decrementAndGet() > 0) {
             return;
         }
         if (request.acks() == 0) {
-            answerNothing();
+            completeWithoutResponse();
         } else {
             responder.reply(response());
         }
     }
 
     /** Without answers, a broken connection is all that makes a client look for the leader. */
-    private void answerNothing() {
-        for (int i = 0; i < answers.length(); i++) {
-            @Nullable AppendAnswer answer = answers.getPlain(i);
-            if (answer != null && answer.error() != ErrorCode.NONE) {
-                responder.close("it produced with acks=0, which failed with " + answer.error());
+    private void completeWithoutResponse() {
+        for (int i = 0; i < results.length(); i++) {
+            @Nullable PartitionAppendResult result = results.getPlain(i);
+            if (result != null && result.error() != ErrorCode.NONE) {
+                responder.close("it produced with acks=0, which failed with " + result.error());
                 return;
             }
         }
@@ -116,7 +116,7 @@ final class ProduceCall implements AckSink {
             List<PartitionProduceResponse> partitions =
                     new ArrayList<>(topic.partitionData().size());
             for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
-                partitions.add(response(partition.index(), answers.getPlain(index++), endpoints));
+                partitions.add(response(partition.index(), results.getPlain(index++), endpoints));
             }
             topics.add(new TopicProduceResponse(topic.name(), topic.topicId(), partitions));
         }
@@ -124,28 +124,28 @@ final class ProduceCall implements AckSink {
     }
 
     private PartitionProduceResponse response(
-            int partition, @Nullable AppendAnswer answer, Map<Integer, ProduceResponse.NodeEndpoint> endpoints) {
-        if (answer == null) {
+            int partition, @Nullable PartitionAppendResult result, Map<Integer, ProduceResponse.NodeEndpoint> endpoints) {
+        if (result == null) {
             throw new IllegalStateException("partition " + partition + " was not answered");
         }
         PartitionProduceResponse.Builder response = PartitionProduceResponse.builder()
                 .index(partition)
                 .errorCode(
-                        OldErrors.produce(context.apiVersion(), answer.error()).code())
-                .baseOffset(answer.firstOffset())
-                .logAppendTimeMs(answer.appendTimeMs())
-                .logStartOffset(answer.logStartOffset())
-                .errorMessage(answer.message());
-        if (!answer.faulty().isEmpty()) {
-            response.recordErrors(answer.faulty().stream()
-                    .map(at -> new BatchIndexAndErrorMessage(at, answer.message()))
+                        LegacyErrorCodes.produce(context.apiVersion(), result.error()).code())
+                .baseOffset(result.firstOffset())
+                .logAppendTimeMs(result.appendTimeMs())
+                .logStartOffset(result.logStartOffset())
+                .errorMessage(result.message());
+        if (!result.invalidRecords().isEmpty()) {
+            response.recordErrors(result.invalidRecords().stream()
+                    .map(at -> new BatchIndexAndErrorMessage(at, result.message()))
                     .toList());
         }
-        if (answer.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER
-                && answer.leader() >= 0
-                && context.apiVersion() >= LEADER_HINTS) {
-            response.currentLeader(new ProduceResponse.LeaderIdAndEpoch(answer.leader(), answer.leaderEpoch()));
-            endpoint(answer.leader(), endpoints);
+        if (result.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER
+                && result.leader() >= 0
+                && context.apiVersion() >= LEADER_HINT_VERSION) {
+            response.currentLeader(new ProduceResponse.LeaderIdAndEpoch(result.leader(), result.leaderEpoch()));
+            endpoint(result.leader(), endpoints);
         }
         return response.build();
     }

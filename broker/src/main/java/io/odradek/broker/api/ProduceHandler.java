@@ -1,16 +1,16 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.convert.Conversions;
+import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.TopicNames;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.replica.PartitionShards;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
-import io.odradek.broker.replica.partition.AppendAnswer;
-import io.odradek.broker.replica.partition.AppendBatch;
+import io.odradek.broker.replica.partition.PartitionAppendResult;
+import io.odradek.broker.replica.partition.ShardAppendRequest;
 import io.odradek.broker.replica.partition.TransactionalClient;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
@@ -37,23 +37,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Produce: each partition's records go to its shard; the last ack sends the answer. */
 final class ProduceHandler implements ApiHandler<ProduceRequest> {
-    private static final short BY_TOPIC_ID = 13;
+    private static final short TOPIC_ID_VERSION = 13;
 
     /** As Apache Kafka has it: who calls itself so may write to internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
 
-    private static final short KNOWS_ZSTD = 7;
+    private static final short ZSTD_VERSION = 7;
 
     /** From here on a partition becomes part of a transaction by being written to (KIP-890). */
-    private static final short JOINS_TRANSACTIONS = 12;
+    private static final short IMPLICIT_ADD_PARTITION_VERSION = 12;
 
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final PartitionShards shards;
     private final MetadataView metadata;
-    private final OldProduce old;
+    private final LegacyProduceConverter legacyConverter;
 
-    ProduceHandler(ReplicaService replicas, MetadataView metadata, Conversions conversions) {
-        this.old = new OldProduce(replicas, metadata, conversions);
+    ProduceHandler(ReplicaManager replicas, MetadataView metadata, ConversionExecutor conversions) {
+        this.legacyConverter = new LegacyProduceConverter(replicas, metadata, conversions);
         this.replicas = replicas;
         this.shards = replicas.shards();
         this.metadata = metadata;
@@ -76,30 +76,30 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
 
     @Override
     public void handle(RequestContext context, ProduceRequest request, Responder responder) {
-        if (OldProduce.isOld(context.apiVersion())) {
-            old.prepare(context, request, ready -> append(context, ready.request(), ready.refusals(), responder));
+        if (LegacyProduceConverter.isLegacy(context.apiVersion())) {
+            legacyConverter.prepare(context, request, ready -> append(context, ready.request(), ready.rejections(), responder));
         } else {
             append(context, request, List.of(), responder);
         }
     }
 
     /**
-     * @param refusals by index, where there are any: partitions that are answered already
+     * @param rejections by index, where there are any: partitions that are answered already
      */
     @SuppressWarnings("ReferenceEquality") // There is one object to a shard.
     private void append(
             RequestContext context,
             ProduceRequest request,
-            List<@Nullable AppendAnswer> refusals,
+            List<@Nullable PartitionAppendResult> rejections,
             Responder responder) {
         ProduceCall call = new ProduceCall(context, request, responder, metadata);
-        AppendBatch[] batches = new AppendBatch[shards.count()];
-        distribute(context, request, refusals, call, batches);
-        if (!OldProduce.isOld(context.apiVersion())) {
-            tellWhere(context, batches, responder);
+        ShardAppendRequest[] batches = new ShardAppendRequest[shards.count()];
+        groupByShard(context, request, rejections, call, batches);
+        if (!LegacyProduceConverter.isLegacy(context.apiVersion())) {
+            reportAffinity(context, batches, responder);
         }
         for (int i = 0; i < batches.length; i++) {
-            @Nullable AppendBatch batch = batches[i];
+            @Nullable ShardAppendRequest batch = batches[i];
             if (batch != null) {
                 ShardReplicas owner = replicas.replicas(i);
                 if (shards.shard(i) == context.shard()) {
@@ -109,10 +109,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                 }
             }
         }
-        call.distributed();
+        call.dispatched();
     }
 
-    private void tellWhere(RequestContext context, @Nullable AppendBatch[] batches, Responder responder) {
+    private void reportAffinity(RequestContext context, @Nullable ShardAppendRequest[] batches, Responder responder) {
         int owner = -1;
         for (int i = 0; i < batches.length; i++) {
             if (batches[i] != null) {
@@ -128,64 +128,64 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
         }
     }
 
-    private void distribute(
+    private void groupByShard(
             RequestContext context,
             ProduceRequest request,
-            List<@Nullable AppendAnswer> refusals,
+            List<@Nullable PartitionAppendResult> rejections,
             ProduceCall call,
-            @Nullable AppendBatch[] batches) {
-        @Nullable AppendAnswer refusal = refusal(request);
+            @Nullable ShardAppendRequest[] batches) {
+        @Nullable PartitionAppendResult requestError = validate(request);
         ClusterImage image = metadata.current();
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs()));
-        boolean byId = context.apiVersion() >= BY_TOPIC_ID;
+        boolean byId = context.apiVersion() >= TOPIC_ID_VERSION;
         @Nullable String id = request.transactionalId();
         @Nullable
         TransactionalClient client =
-                id == null ? null : new TransactionalClient(id, context.apiVersion() >= JOINS_TRANSACTIONS);
+                id == null ? null : new TransactionalClient(id, context.apiVersion() >= IMPLICIT_ADD_PARTITION_VERSION);
         int next = 0;
         for (TopicProduceData topic : request.topicData()) {
             Optional<TopicImage> found = byId ? image.topic(topic.topicId()) : image.topic(topic.name());
             for (PartitionProduceData partition : topic.partitionData()) {
-                int at = next++;
+                int slot = next++;
                 if (found.isEmpty()) {
                     call.acked(
-                            at,
-                            refused(byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
+                            slot,
+                            rejected(byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
                 } else if (isForBrokersOnly(found.get().name(), context)) {
                     call.acked(
-                            at,
-                            refused(
+                            slot,
+                            rejected(
                                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                                     found.get().name()
                                             + " is written by brokers only; a client would"
                                             + " confuse them."));
                 } else if (partition.index() < 0
                         || partition.index() >= found.get().partitions().size()) {
-                    call.acked(at, refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
-                } else if (refusal != null) {
-                    call.acked(at, refusal);
-                } else if (!refusals.isEmpty() && refusals.get(at) != null) {
-                    call.acked(at, Objects.requireNonNull(refusals.get(at)));
-                } else if (context.apiVersion() < KNOWS_ZSTD && isZstd(partition)) {
+                    call.acked(slot, rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
+                } else if (requestError != null) {
+                    call.acked(slot, requestError);
+                } else if (!rejections.isEmpty() && rejections.get(slot) != null) {
+                    call.acked(slot, Objects.requireNonNull(rejections.get(slot)));
+                } else if (context.apiVersion() < ZSTD_VERSION && isZstd(partition)) {
                     call.acked(
-                            at,
-                            refused(
+                            slot,
+                            rejected(
                                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
                                     "zstd needs version 7 of Produce, this is " + context.apiVersion() + "."));
                 } else if (partition.records() instanceof ByteRecords(var bytes) && !isTruncated(bytes)) {
                     PartitionKey key = new PartitionKey(found.get().id(), partition.index());
                     int owner = shards.indexOf(key.topicId(), key.partition());
-                    @Nullable AppendBatch batch = batches[owner];
+                    @Nullable ShardAppendRequest batch = batches[owner];
                     if (batch == null) {
-                        batch = new AppendBatch(call, request.acks(), timeoutNanos, client);
+                        batch = new ShardAppendRequest(call, request.acks(), timeoutNanos, client);
                         batches[owner] = batch;
                         call.expectReader();
                     }
-                    batch.add(at, key, bytes);
+                    batch.add(slot, key, bytes);
                 } else {
                     call.acked(
-                            at,
-                            refused(
+                            slot,
+                            rejected(
                                     ErrorCode.INVALID_RECORD,
                                     "The request names the partition but has no complete batch for it."));
                 }
@@ -210,16 +210,16 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
     }
 
     /** What is wrong with the request as a whole. */
-    private static @Nullable AppendAnswer refusal(ProduceRequest request) {
+    private static @Nullable PartitionAppendResult validate(ProduceRequest request) {
         if (request.acks() < -1 || request.acks() > 1) {
-            return refused(
+            return rejected(
                     ErrorCode.INVALID_REQUIRED_ACKS, "acks=" + request.acks() + "; it must be 0, 1 or -1 (all).");
         }
         return null;
     }
 
-    private static AppendAnswer refused(ErrorCode error, @Nullable String message) {
-        return new AppendAnswer(error, message, -1, -1, -1, -1, -1);
+    private static PartitionAppendResult rejected(ErrorCode error, @Nullable String message) {
+        return new PartitionAppendResult(error, message, -1, -1, -1, -1, -1);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.odradek.broker.api;
 
 import io.odradek.broker.net.ApiHandler;
-import io.odradek.broker.net.HandlerInFront;
+import io.odradek.broker.net.DelegatingHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.net.ResponderInFront;
+import io.odradek.broker.net.DelegatingResponder;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param current whether the broker's metadata is current; called on any thread
  */
-public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, BooleanSupplier current)
-        implements HandlerInFront<Q> {
+public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> delegate, BooleanSupplier current)
+        implements DelegatingHandler<Q> {
     /** In the other APIs that a broker answers itself, clients react to an unknown topic by requesting Metadata. */
     private static final Set<ApiKey> LOOKUPS =
             Set.of(ApiKey.METADATA, ApiKey.DESCRIBE_TOPIC_PARTITIONS, ApiKey.DESCRIBE_CONFIGS);
@@ -31,22 +31,22 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, Bool
     private static final short UNAVAILABLE = ErrorCode.LEADER_NOT_AVAILABLE.code();
 
     public static HandlerRegistry around(HandlerRegistry all, BooleanSupplier current) {
-        return all.with(
+        return all.wrap(
                 handler -> LOOKUPS.contains(handler.key()) ? new StaleMetadataHandler<>(handler, current) : handler);
     }
 
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
         boolean wasCurrent = current.getAsBoolean();
-        behind.handle(context, request, new ResponderInFront() {
+        delegate.handle(context, request, new DelegatingResponder() {
             @Override
-            public Responder behind() {
+            public Responder delegate() {
                 return responder;
             }
 
             @Override
             public void reply(Response response) {
-                responder.reply(wasCurrent && current.getAsBoolean() ? response : withoutDenials(response));
+                responder.reply(wasCurrent && current.getAsBoolean() ? response : withRetriableErrors(response));
             }
 
             @Override
@@ -56,12 +56,12 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, Bool
         });
     }
 
-    private static Response withoutDenials(Response response) {
+    private static Response withRetriableErrors(Response response) {
         return switch (response) {
             case MetadataResponse it ->
                 it.toBuilder()
                         .topics(it.topics().stream()
-                                .map(topic -> denies(topic.errorCode())
+                                .map(topic -> isUnknownTopic(topic.errorCode())
                                         ? topic.toBuilder()
                                                 .errorCode(UNAVAILABLE)
                                                 .build()
@@ -71,7 +71,7 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, Bool
             case DescribeTopicPartitionsResponse it ->
                 it.toBuilder()
                         .topics(it.topics().stream()
-                                .map(topic -> denies(topic.errorCode())
+                                .map(topic -> isUnknownTopic(topic.errorCode())
                                         ? topic.toBuilder()
                                                 .errorCode(UNAVAILABLE)
                                                 .build()
@@ -81,7 +81,7 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, Bool
             case DescribeConfigsResponse it ->
                 it.toBuilder()
                         .results(it.results().stream()
-                                .map(result -> denies(result.errorCode())
+                                .map(result -> isUnknownTopic(result.errorCode())
                                         ? result.toBuilder()
                                                 .errorCode(UNAVAILABLE)
                                                 .errorMessage("This broker's metadata may be out of date; retry.")
@@ -93,7 +93,7 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> behind, Bool
         };
     }
 
-    private static boolean denies(short error) {
+    private static boolean isUnknownTopic(short error) {
         return error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code() || error == ErrorCode.UNKNOWN_TOPIC_ID.code();
     }
 }

@@ -19,8 +19,8 @@ public final class UnsupportedApis {
 
     public static List<ApiHandler<?>> handlers() {
         return List.of(
-                new RefusingHandler<>(ApiKey.SASL_HANDSHAKE, UnsupportedApis::saslHandshake),
-                new RefusingHandler<>(ApiKey.SASL_AUTHENTICATE, UnsupportedApis::authenticate));
+                new RejectingHandler<>(ApiKey.SASL_HANDSHAKE, UnsupportedApis::saslHandshake),
+                new RejectingHandler<>(ApiKey.SASL_AUTHENTICATE, UnsupportedApis::authenticate));
     }
 
     /** As Apache Kafka answers on a listener where nobody has to say who he is. */

@@ -5,11 +5,11 @@ import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.replica.PartitionShards;
-import io.odradek.broker.replica.ReplicaService;
-import io.odradek.broker.replica.partition.AckSink;
-import io.odradek.broker.replica.partition.AppendAnswer;
-import io.odradek.broker.replica.partition.AppendBatch;
-import io.odradek.broker.replica.partition.EndMarker;
+import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.broker.replica.partition.AppendResultSink;
+import io.odradek.broker.replica.partition.PartitionAppendResult;
+import io.odradek.broker.replica.partition.ShardAppendRequest;
+import io.odradek.broker.replica.partition.TxnMarkerRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
@@ -39,13 +39,13 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** One marker on one partition. */
-    private record Item(int index, PartitionKey key, EndMarker marker) {}
+    private record MarkerWrite(int index, PartitionKey key, TxnMarkerRequest marker) {}
 
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final PartitionShards shards;
     private final MetadataView metadata;
 
-    WriteTxnMarkersHandler(ReplicaService replicas, MetadataView metadata) {
+    WriteTxnMarkersHandler(ReplicaManager replicas, MetadataView metadata) {
         this.replicas = replicas;
         this.shards = replicas.shards();
         this.metadata = metadata;
@@ -67,33 +67,33 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     }
 
     /** Answers as they come from the shards. */
-    private static final class Call implements AckSink {
+    private static final class Call implements AppendResultSink {
         private final WriteTxnMarkersRequest request;
         private final Responder responder;
         private final AtomicReferenceArray<ErrorCode> errors;
-        private final AtomicInteger left;
+        private final AtomicInteger remaining;
 
         Call(WriteTxnMarkersRequest request, int parts, Responder responder) {
             this.request = request;
             this.responder = responder;
             this.errors = new AtomicReferenceArray<>(parts);
             // One more for the handler, so that nothing is answered while it still distributes.
-            this.left = new AtomicInteger(parts + 1);
+            this.remaining = new AtomicInteger(parts + 1);
         }
 
         @Override
-        public void acked(int index, AppendAnswer answer) {
-            put(index, answer.error());
+        public void acked(int index, PartitionAppendResult result) {
+            put(index, result.error());
         }
 
         void put(int index, ErrorCode error) {
             errors.setPlain(index, error);
-            oneLess();
+            countDown();
         }
 
-        void oneLess() {
-            if (left.decrementAndGet() == 0) {
-                responder.reply(answer(request, errors::getPlain));
+        void countDown() {
+            if (remaining.decrementAndGet() == 0) {
+                responder.reply(response(request, errors::getPlain));
             }
         }
     }
@@ -101,8 +101,8 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     @Override
     public void handle(RequestContext context, WriteTxnMarkersRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        Call call = new Call(request, parts(request), responder);
-        List<List<Item>> byShard = new ArrayList<>();
+        Call call = new Call(request, partitionCount(request), responder);
+        List<List<MarkerWrite>> byShard = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {
             byShard.add(new ArrayList<>(0));
         }
@@ -112,31 +112,31 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
                 Optional<TopicImage> found = image.topic(topic.name());
                 for (int i = 0; i < topic.partitionIndexes().size(); i++) {
                     int partition = topic.partitionIndexes().get(i);
-                    int at = next++;
+                    int slot = next++;
                     if (found.isEmpty()
                             || partition < 0
                             || partition >= found.get().partitions().size()) {
-                        call.put(at, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+                        call.put(slot, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
                         continue;
                     }
                     PartitionKey key = new PartitionKey(found.get().id(), partition);
-                    byShard.get(shards.indexOf(key.topicId(), partition)).add(new Item(at, key, of(marker, topic, i)));
+                    byShard.get(shards.indexOf(key.topicId(), partition)).add(new MarkerWrite(slot, key, of(marker, topic, i)));
                 }
             }
         }
         for (int i = 0; i < byShard.size(); i++) {
-            List<Item> items = byShard.get(i);
+            List<MarkerWrite> items = byShard.get(i);
             int owner = i;
             if (!items.isEmpty()) {
                 shards.shard(i).execute(() -> write(owner, items, call));
             }
         }
-        call.oneLess();
+        call.countDown();
     }
 
-    private static EndMarker of(WritableTxnMarker marker, WritableTxnMarkerTopic topic, int index) {
+    private static TxnMarkerRequest of(WritableTxnMarker marker, WritableTxnMarkerTopic topic, int index) {
         List<Integer> epochs = topic.leaderEpochs();
-        return new EndMarker(
+        return new TxnMarkerRequest(
                 marker.producerId(),
                 marker.producerEpoch(),
                 marker.transactionResult(),
@@ -146,15 +146,15 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
                 index < epochs.size() ? epochs.get(index) : -1);
     }
 
-    private void write(int owner, List<Item> items, Call call) {
-        AppendBatch batch = new AppendBatch(call, (short) -1, TIMEOUT_NANOS);
-        for (Item item : items) {
-            replicas.replicas(owner).mark(item.key, item.marker, batch, item.index);
+    private void write(int owner, List<MarkerWrite> items, Call call) {
+        ShardAppendRequest batch = new ShardAppendRequest(call, (short) -1, TIMEOUT_NANOS);
+        for (MarkerWrite markerWrite : items) {
+            replicas.replicas(owner).writeMarker(markerWrite.key, markerWrite.marker, batch, markerWrite.index);
         }
         batch.startTimer(shards.shard(owner));
     }
 
-    private static int parts(WriteTxnMarkersRequest request) {
+    private static int partitionCount(WriteTxnMarkersRequest request) {
         return request.markers().stream()
                 .flatMap(marker -> marker.topics().stream())
                 .mapToInt(topic -> topic.partitionIndexes().size())
@@ -164,7 +164,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     /**
      * @param errors of the partitions in the order of the request
      */
-    private static WriteTxnMarkersResponse answer(WriteTxnMarkersRequest request, IntFunction<ErrorCode> errors) {
+    private static WriteTxnMarkersResponse response(WriteTxnMarkersRequest request, IntFunction<ErrorCode> errors) {
         List<WritableTxnMarkerResult> markers =
                 new ArrayList<>(request.markers().size());
         int next = 0;
@@ -187,6 +187,6 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     @Override
     public Optional<Response> failure(
             RequestContext context, WriteTxnMarkersRequest request, ErrorCode error, String message) {
-        return Optional.of(answer(request, _ -> error));
+        return Optional.of(response(request, _ -> error));
     }
 }

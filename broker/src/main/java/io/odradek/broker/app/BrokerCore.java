@@ -2,8 +2,8 @@ package io.odradek.broker.app;
 
 import io.odradek.broker.api.DataApis;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.LogDirs;
-import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.ConfiguredLogDirs;
+import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.coordinator.CoordinatorBudgets;
 import io.odradek.broker.coordinator.GroupConfig;
 import io.odradek.broker.coordinator.ShareConfig;
@@ -16,7 +16,7 @@ import io.odradek.broker.coordinator.runtime.HostedCoordinators;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
-import io.odradek.broker.fetch.FetchSessions;
+import io.odradek.broker.fetch.FetchSessionCache;
 import io.odradek.broker.health.DiskProbe;
 import io.odradek.broker.health.HealthMonitor;
 import io.odradek.broker.health.PeerProbe;
@@ -25,23 +25,23 @@ import io.odradek.broker.metadata.BrokerSession;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataFollower;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.metadata.RequestIds;
-import io.odradek.broker.metadata.SessionSettings;
-import io.odradek.broker.metrics.GroupEvents;
+import io.odradek.broker.metadata.RequestIdGenerator;
+import io.odradek.broker.metadata.BrokerSessionSettings;
+import io.odradek.broker.metrics.GroupEventCounters;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.net.RequestContext;
-import io.odradek.broker.queue.Queues;
+import io.odradek.broker.queue.SharePartitionManager;
 import io.odradek.broker.quota.BrokerClientIds;
-import io.odradek.broker.replica.EndOffsets;
+import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.broker.replica.PartitionShards;
-import io.odradek.broker.replica.ReplicaGround;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaContext;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
-import io.odradek.broker.telemetry.ClientReports;
-import io.odradek.broker.telemetry.Subscriptions;
+import io.odradek.broker.telemetry.ClientTelemetryStore;
+import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -74,28 +74,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerCore {
     /** For the metrics that clients push. */
-    private static final long REPORTS_BYTES_MAX =
+    private static final long CLIENT_METRICS_MAX_BYTES =
             Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64);
 
     private final BrokerConfig config;
-    private final NodePlan plan;
+    private final NodeTopology plan;
     private final Identity identity;
-    private final Ground ground;
+    private final Environment env;
     private final UUID incarnationId;
     private final PeerTransport peers;
     private final MetadataView view = new MetadataView();
-    private final MetadataFollower follower;
+    private final MetadataFollower metadataFollower;
     private final TopicConfigs configs;
     private final TimedDisk disk;
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final HealthMonitor health;
     private final HostedCoordinators<GroupCoordinator> groups;
-    private final GroupEvents groupEvents = new GroupEvents();
+    private final GroupEventCounters groupEventCounters = new GroupEventCounters();
     private final HostedCoordinators<TransactionCoordinator> transactions;
-    private final HostedCoordinators<ShareCoordinator> shares;
-    private final Queues queues;
-    private final List<FetchSessions> fetchSessions;
-    private final ClientReports clientReports = new ClientReports(REPORTS_BYTES_MAX);
+    private final HostedCoordinators<ShareCoordinator> shareCoordinators;
+    private final SharePartitionManager sharePartitions;
+    private final List<FetchSessionCache> fetchSessions;
+    private final ClientTelemetryStore clientTelemetryStore = new ClientTelemetryStore(CLIENT_METRICS_MAX_BYTES);
     private final HandlerRegistry handlers;
     private @Nullable BrokerSession session;
 
@@ -116,7 +116,7 @@ public final class BrokerCore {
      * @param random thread-safe
      * @param fatal called when this broker cannot go on; its process must end
      */
-    public record Ground(
+    public record Environment(
             Disk disk,
             List<Shard> shards,
             Shard control,
@@ -128,36 +128,36 @@ public final class BrokerCore {
             HostLimits limits,
             Consumer<Throwable> fatal) {}
 
-    private BrokerCore(BrokerConfig config, NodePlan plan, Identity identity, Ground ground) throws IOException {
+    private BrokerCore(BrokerConfig config, NodeTopology plan, Identity identity, Environment env) throws IOException {
         this.config = config;
         this.plan = plan;
         this.identity = identity;
-        this.ground = ground;
-        this.incarnationId = BrokerClientIds.incarnation(KafkaUuid.random(ground.random()));
-        this.peers = ground.peers().withClientId(BrokerClientIds.of(plan.nodeId(), incarnationId));
-        this.follower = new MetadataFollower(
-                ground.control(),
-                ground.transport(),
+        this.env = env;
+        this.incarnationId = BrokerClientIds.incarnation(KafkaUuid.random(env.random()));
+        this.peers = env.peers().withClientId(BrokerClientIds.of(plan.nodeId(), incarnationId));
+        this.metadataFollower = new MetadataFollower(
+                env.control(),
+                env.transport(),
                 view,
                 identity.clusterId(),
                 plan.nodeId(),
                 config.get(NodeKeys.QUORUM_BACKOFF_MS),
-                ground.fatal());
+                env.fatal());
         this.configs = TopicConfigs.ofBroker(config.given(), plan.nodeId());
-        this.disk = new TimedDisk(ground.disk(), ground.control()::nanoTime);
+        this.disk = new TimedDisk(env.disk(), env.control()::nanoTime);
         this.replicas = openReplicas();
-        var budgets = CoordinatorBudgets.of(config, ground.limits().heapBytes());
+        var budgets = CoordinatorBudgets.of(config, env.limits().heapBytes());
         this.groups = openGroups(budgets);
         this.transactions = openTransactions(budgets);
         this.health = new HealthMonitor(
-                ground.control(),
+                env.control(),
                 view,
                 replicas,
                 disk,
-                new DiskProbe(ground.disk(), ground.control(), ground.probeIo()),
-                new PeerProbe(ground.control(), peers, view, plan.interBrokerListener()),
+                new DiskProbe(env.disk(), env.control(), env.probeIo()),
+                new PeerProbe(env.control(), peers, view, plan.interBrokerListener()),
                 config.get(NodeKeys.SLOW_FSYNC_MS));
-        this.shares = new HostedCoordinators<>(
+        this.shareCoordinators = new HostedCoordinators<>(
                 new CoordinatorKind<>(
                         CoordinatorTopics.SHARES,
                         () -> new ShareCoordinator(budgets.shares().newAccount()),
@@ -166,22 +166,22 @@ public final class BrokerCore {
                 budgets.fit(ShareConfig.runtime(config)),
                 replicas,
                 view,
-                ground.io());
+                env.io());
         // First, so that a coordinator is never loaded with older metadata than its leadership.
         view.addListener(groups);
         view.addListener(transactions);
-        view.addListener(shares);
+        view.addListener(shareCoordinators);
         view.addListener(replicas);
-        this.fetchSessions = DataApis.sessions(replicas, view, config, ground.io(), ground.random());
-        var controllers = Handlers.Controllers.of(
+        this.fetchSessions = DataApis.sessions(replicas, view, config, env.io(), env.random());
+        var controllers = ApiHandlerFactory.ControllerClients.of(
                 identity.clusterId(),
                 plan.nodeId(),
-                ground.control(),
-                ground.transport(),
-                new RequestIds(incarnationId),
+                env.control(),
+                env.transport(),
+                new RequestIdGenerator(incarnationId),
                 view,
                 config.get(NetKeys.REQUEST_TIMEOUT_MS));
-        this.queues = openQueues(controllers);
+        this.sharePartitions = openSharePartitions(controllers);
         this.handlers = handlers(controllers);
     }
 
@@ -190,30 +190,30 @@ public final class BrokerCore {
      *
      * @throws IOException when a directory cannot be used; its message says what to do
      */
-    public static BrokerCore open(BrokerConfig config, NodePlan plan, Identity identity, Ground ground)
+    public static BrokerCore open(BrokerConfig config, NodeTopology plan, Identity identity, Environment env)
             throws IOException {
-        Authorization.start(config, plan, identity.clusterId());
-        return new BrokerCore(config, plan, identity, ground);
+        AuthorizerSetup.start(config, plan, identity.clusterId());
+        return new BrokerCore(config, plan, identity, env);
     }
 
-    private ReplicaService openReplicas() throws IOException {
-        var under = new ReplicaGround(
+    private ReplicaManager openReplicas() throws IOException {
+        var replicaContext = new ReplicaContext(
                 disk,
-                new PartitionShards(ground.shards()),
-                ground.control(),
-                ground.io(),
-                ground.transport(),
+                new PartitionShards(env.shards()),
+                env.control(),
+                env.io(),
+                env.transport(),
                 peers,
-                why -> ground.fatal().accept(new IllegalStateException(why)));
-        return ReplicaService.start(
-                under,
+                reason -> env.fatal().accept(new IllegalStateException(reason)));
+        return ReplicaManager.start(
+                replicaContext,
                 logDirs(),
-                ReplicaSettings.of(config, plan.nodeId(), incarnationId, plan.interBrokerListener(), ground.limits()),
+                ReplicaSettings.of(config, plan.nodeId(), incarnationId, plan.interBrokerListener(), env.limits()),
                 configs);
     }
 
-    private LogDirs logDirs() {
-        return new LogDirs(
+    private ConfiguredLogDirs logDirs() {
+        return new ConfiguredLogDirs(
                 identity.logDirs(),
                 plan.logDirs().stream()
                         .filter(path -> !identity.logDirs().containsKey(path))
@@ -228,15 +228,15 @@ public final class BrokerCore {
                         GroupConfig.TOPIC,
                         () -> new GroupCoordinator(
                                 settings,
-                                new SplittableRandom(ground.random().nextLong()),
-                                groupEvents,
+                                new SplittableRandom(env.random().nextLong()),
+                                groupEventCounters,
                                 budgets.newGroupMemory()),
                         CoordinatorRecord::readGroup,
                         false),
                 budgets.fit(GroupConfig.runtime(config)),
                 replicas,
                 view,
-                ground.io());
+                env.io());
     }
 
     private HostedCoordinators<TransactionCoordinator> openTransactions(CoordinatorBudgets budgets) {
@@ -252,35 +252,35 @@ public final class BrokerCore {
                 budgets.fit(TransactionConfig.runtime(config)),
                 replicas,
                 view,
-                ground.io());
+                env.io());
         markers.reportTo(coordinators);
         return coordinators;
     }
 
-    private Queues openQueues(Handlers.Controllers controllers) {
+    private SharePartitionManager openSharePartitions(ApiHandlerFactory.ControllerClients controllerClients) {
         String self = "broker-" + plan.nodeId();
-        var own = new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), ground.control())
+        var internalContext = new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), env.control())
                 .asInternal();
-        var topics = new TopicsOfQueues(
-                own, view, controllers.internalTopics(), Handlers.shares(config), controllers.wantedTopics());
-        return new Queues(replicas, view, ShareConfig.queues(config, configs), topics, ground.io());
+        var topics = new ShareTopicCreator(
+                internalContext, view, controllerClients.internalTopicCreator(), ApiHandlerFactory.shares(config), controllerClients.streamsTopicCreator());
+        return new SharePartitionManager(replicas, view, ShareConfig.sharePartitionSettings(config, configs), topics, env.io());
     }
 
-    private HandlerRegistry handlers(Handlers.Controllers controllers) {
-        List<ApiHandler<?>> own =
-                new ArrayList<>(DataApis.handlers(replicas, view, fetchSessions, configs, ground.disk(), ground.io()));
-        Subscriptions subscriptions = new Subscriptions();
+    private HandlerRegistry handlers(ApiHandlerFactory.ControllerClients controllerClients) {
+        List<ApiHandler<?>> localHandlers =
+                new ArrayList<>(DataApis.handlers(replicas, view, fetchSessions, configs, env.disk(), env.io()));
+        ClientMetricsSubscriptions subscriptions = new ClientMetricsSubscriptions();
         view.addListener(subscriptions);
-        own.addAll(new TelemetryApis(
-                        subscriptions, clientReports, config.get(OperationKeys.TELEMETRY_BYTES), ground.random())
+        localHandlers.addAll(new TelemetryApis(
+                        subscriptions, clientTelemetryStore, config.get(OperationKeys.TELEMETRY_BYTES), env.random())
                 .handlers());
-        return Handlers.all(
+        return ApiHandlerFactory.all(
                 config,
                 configs,
-                controllers,
+                controllerClients,
                 view,
-                own,
-                new Handlers.Coordination(groups, transactions, shares, queues, EndOffsets.ofLeaders(replicas)));
+                localHandlers,
+                new ApiHandlerFactory.Coordination(groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)));
     }
 
     /** What a Kafka port of this broker serves. */
@@ -294,43 +294,43 @@ public final class BrokerCore {
      * @param endpoints where the ports are reached
      */
     public void start(List<BrokerImage.Endpoint> endpoints) {
-        BrokerSession opened = new BrokerSession(
-                ground.control(),
-                ground.transport(),
+        BrokerSession newSession = new BrokerSession(
+                env.control(),
+                env.transport(),
                 view,
-                replicas.directories().memory(),
+                replicas.directories().servedOffsetStore(),
                 replicas.replicaReports(),
-                sessionSettings(endpoints),
-                follower::committed);
-        session = opened;
-        replicas.directories().onFailure(opened::offlineLogDirs);
-        view.addListener(new Cordons(configs, replicas.directories()::states, ids -> {
+                brokerSessionSettings(endpoints),
+                metadataFollower::onCommittedOffset);
+        session = newSession;
+        replicas.directories().onFailure(newSession::offlineLogDirs);
+        view.addListener(new CordonedLogDirs(configs, replicas.directories()::states, ids -> {
             replicas.directories().cordon(ids);
-            opened.cordonedLogDirs(ids);
+            newSession.cordonedLogDirs(ids);
         }));
-        replicas.countedOn(opened::isCountedOn);
-        opened.reportHealth(health);
-        var _ = opened.registered().thenRun(health::start);
-        var _ = opened.expelled().thenAccept(ground.fatal());
+        replicas.setLeaseCheck(newSession::hasLease);
+        newSession.reportHealth(health);
+        var _ = newSession.registered().thenRun(health::start);
+        var _ = newSession.expelled().thenAccept(env.fatal());
         if (AuthorizerKeys.wasNotEnforced(config.given())) {
             var _ = MetadataCatchUp.of(view, plan.nodeId(), incarnationId)
-                    .thenRun(() -> Authorization.reportLegacy(config, view.current()));
+                    .thenRun(() -> AuthorizerSetup.reportLegacy(config, view.current()));
         }
-        follower.start();
-        opened.start();
+        metadataFollower.start();
+        newSession.start();
     }
 
-    private SessionSettings sessionSettings(List<BrokerImage.Endpoint> endpoints) {
-        return new SessionSettings(
+    private BrokerSessionSettings brokerSessionSettings(List<BrokerImage.Endpoint> endpoints) {
+        return new BrokerSessionSettings(
                 identity.clusterId(),
                 plan.nodeId(),
                 incarnationId,
                 endpoints,
                 config.find(NodeKeys.RACK).orElse(""),
                 replicas.directories().ids(),
-                replicas.directories().served(),
-                replicas.directories().beganWithoutSome(),
-                replicas.directories().lackingRecords(),
+                replicas.directories().servedOffsets(),
+                replicas.directories().startedWithOfflineDirs(),
+                replicas.directories().uncleanLogDirs(),
                 config.get(NodeKeys.SESSION_TIMEOUT_MS),
                 config.suspectTimeoutMs(),
                 config.get(NodeKeys.HEARTBEAT_MS),
@@ -340,12 +340,12 @@ public final class BrokerCore {
 
     /** Completes when the cluster lets this broker serve; fails when it never will. */
     public CompletableFuture<Void> unfenced() {
-        return started().unfenced();
+        return requireSession().unfenced();
     }
 
     /** Whether it serves now, as far as it can know. From any thread. */
     public boolean isInService() {
-        return started().isInService(ground.control().nanoTime());
+        return requireSession().isInService(env.control().nanoTime());
     }
 
     /** Tells this process's life from those before it. */
@@ -361,7 +361,7 @@ public final class BrokerCore {
         return view;
     }
 
-    public ReplicaService replicas() {
+    public ReplicaManager replicas() {
         return replicas;
     }
 
@@ -369,8 +369,8 @@ public final class BrokerCore {
         return health;
     }
 
-    ClientReports clientReports() {
-        return clientReports;
+    ClientTelemetryStore clientTelemetryStore() {
+        return clientTelemetryStore;
     }
 
     /** The coordinators of groups that are here. */
@@ -378,39 +378,39 @@ public final class BrokerCore {
         return groups;
     }
 
-    GroupEvents groupEvents() {
-        return groupEvents;
+    GroupEventCounters groupEventCounters() {
+        return groupEventCounters;
     }
 
     HostedCoordinators<TransactionCoordinator> transactions() {
         return transactions;
     }
 
-    Queues queues() {
-        return queues;
+    SharePartitionManager sharePartitions() {
+        return sharePartitions;
     }
 
-    List<FetchSessions> fetchSessions() {
+    List<FetchSessionCache> fetchSessions() {
         return fetchSessions;
     }
 
     /** Moves the leaderships away and says goodbye to the controllers. */
-    public CompletableFuture<Void> handOver(long timeoutMs) {
-        return started().shutDown(timeoutMs);
+    public CompletableFuture<Void> controlledShutdown(long timeoutMs) {
+        return requireSession().shutDown(timeoutMs);
     }
 
     /** Flushes and closes the logs, in order; nothing is served any more. */
     public CompletableFuture<Void> close() {
-        follower.stop();
+        metadataFollower.stop();
         health.stop();
         return replicas.close(true);
     }
 
-    private BrokerSession started() {
-        BrokerSession begun = session;
-        if (begun == null) {
+    private BrokerSession requireSession() {
+        BrokerSession current = session;
+        if (current == null) {
             throw new IllegalStateException("start comes first");
         }
-        return begun;
+        return current;
     }
 }

@@ -3,26 +3,26 @@ package io.odradek.broker.app;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.odradek.broker.api.StaleMetadataHandler;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodeNames;
-import io.odradek.broker.config.NodePlan;
-import io.odradek.broker.config.OwnClient;
+import io.odradek.broker.config.NodePrincipals;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.config.InternalClientConfig;
 import io.odradek.broker.metadata.GrpcControlTransport;
 import io.odradek.broker.metrics.DiskMetrics;
-import io.odradek.broker.metrics.IsrChanges;
+import io.odradek.broker.metrics.IsrChangeMetrics;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.net.KafkaPort;
-import io.odradek.broker.net.NetMetrics;
+import io.odradek.broker.net.SocketServer;
+import io.odradek.broker.net.NetworkMetrics;
 import io.odradek.broker.net.PeerClient;
-import io.odradek.broker.net.PortSettings;
+import io.odradek.broker.net.SocketServerSettings;
 import io.odradek.broker.net.Shards;
-import io.odradek.broker.quota.MeteredHandler;
-import io.odradek.broker.quota.Quotas;
+import io.odradek.broker.quota.QuotaEnforcingHandler;
+import io.odradek.broker.quota.ClientQuotaManager;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.broker.security.LoginSettings;
 import io.odradek.broker.security.SaslLogin;
 import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.security.TokenLogins;
-import io.odradek.broker.tls.Tls;
+import io.odradek.broker.security.DelegationTokenCredentials;
+import io.odradek.broker.tls.ListenerTls;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.TokenSecret;
@@ -35,7 +35,7 @@ import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.QuotaKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.SecurityKeys;
-import io.odradek.controller.image.quota.Accounts;
+import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
 import java.io.IOException;
@@ -61,36 +61,36 @@ final class BrokerRole implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRole.class);
 
     /** Requests of one connection that may await their answers. */
-    private static final int IN_FLIGHT_MAX = 128;
+    private static final int MAX_IN_FLIGHT_REQUESTS = 128;
 
     /** Where the system does not tell its own. */
-    private static final HostLimits USUAL_LIMITS =
+    private static final HostLimits DEFAULT_LIMITS =
             new HostLimits(1024, 1L << 30, Runtime.getRuntime().maxMemory());
 
     /**
      * How long a stop may take to hand over leaderships. With what follows it stays below the 30 s
      * after which containers are killed; the logs, which matter most, have the larger part.
      */
-    private static final long HAND_OVER_MS = 7_000;
+    private static final long CONTROLLED_SHUTDOWN_TIMEOUT_MS = 7_000;
 
-    private static final long CLOSE_LOGS_MS = 14_000;
+    private static final long CLOSE_LOGS_TIMEOUT_MS = 14_000;
 
     private final BrokerConfig config;
-    private final NodePlan plan;
+    private final NodeTopology plan;
     private final SaslFactory sasl;
     private final Map<String, LoginSettings> logins = new HashMap<>();
-    private final Encryption encryption;
-    private final NetMetrics netMetrics = new NetMetrics(Monitoring.wantsBeans());
+    private final NodeTls nodeTls;
+    private final NetworkMetrics networkMetrics = new NetworkMetrics(MonitoringServer.isJmxEnabled());
     private final Map<String, Integer> ports = new HashMap<>();
     private final Shards shards;
     private final Disk disk;
     private final ThreadPoolExecutor io;
     private final ThreadPoolExecutor probeIo = IoPool.named("odradek-disk-probe-", 1);
     private final GrpcControlTransport transport;
-    private final KafkaPort port;
+    private final SocketServer port;
     private final BrokerCore core;
-    private final Quotas quotas;
-    private final IsrChanges isrChanges;
+    private final ClientQuotaManager quotas;
+    private final IsrChangeMetrics isrChangeMetrics;
 
     /**
      * Opens the logs' directories and the port, and begins to register.
@@ -99,14 +99,14 @@ final class BrokerRole implements AutoCloseable {
      */
     BrokerRole(
             BrokerConfig config,
-            NodePlan plan,
-            Quorum quorum,
-            Directories directories,
-            Encryption encryption,
+            NodeTopology plan,
+            QuorumBootstrap quorum,
+            NodeDirectories nodeDirectories,
+            NodeTls nodeTls,
             Disk disk,
             Consumer<Throwable> fatal)
             throws StartupException {
-        this.encryption = encryption;
+        this.nodeTls = nodeTls;
         this.config = config;
         this.plan = plan;
         this.disk = disk;
@@ -114,7 +114,7 @@ final class BrokerRole implements AutoCloseable {
             throw new ConfigException(problem);
         });
         SecureRandom random = new SecureRandom();
-        TokenLogins tokens = new TokenLogins(
+        DelegationTokenCredentials tokens = new DelegationTokenCredentials(
                 TokenSecret.of(config.get(SecurityKeys.TOKEN_SECRET)).orElse(null),
                 () -> access().tokens(),
                 System::currentTimeMillis,
@@ -126,14 +126,14 @@ final class BrokerRole implements AutoCloseable {
         @Nullable SaslLogin login = sasl.interBrokerLogin();
         shards = new Shards(config.get(NetKeys.SHARDS));
         io = IoPool.of(config.get(NetKeys.IO_THREADS));
-        transport = quorum.connect(shards.control(), config, plan, encryption);
-        port = new KafkaPort(shards, portSettings(config), netMetrics);
+        transport = quorum.connect(shards.control(), config, plan, nodeTls);
+        port = new SocketServer(shards, socketServerSettings(config), networkMetrics);
         try {
             core = BrokerCore.open(
                     config,
                     plan,
-                    new BrokerCore.Identity(directories.clusterId(), directories.ids()),
-                    new BrokerCore.Ground(
+                    new BrokerCore.Identity(nodeDirectories.clusterId(), nodeDirectories.ids()),
+                    new BrokerCore.Environment(
                             disk,
                             shards.all(),
                             shards.control(),
@@ -144,47 +144,47 @@ final class BrokerRole implements AutoCloseable {
                                     shards,
                                     "broker-%d-fetcher".formatted(plan.nodeId()),
                                     login,
-                                    encryption.of(plan.interBrokerListener()),
+                                    nodeTls.of(plan.interBrokerListener()),
                                     new PeerClient.SocketOptions(
                                             config.get(NetKeys.CONNECT_TIMEOUT_MS),
                                             config.get(ReplicationKeys.RECEIVE_BUFFER))),
                             random,
                             limits(),
                             fatal));
-            core.view().addListener(new LiveSettings(core.configs(), plan, io, port));
-            core.view().addListener(new AddressQuotas(port));
-            KeystoreRotation rotation = encryption.rotation(core.view(), plan.nodeId());
+            core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, io, port));
+            core.view().addListener(new IpQuotaUpdater(port));
+            KeystoreRotation rotation = nodeTls.rotation(core.view(), plan.nodeId());
             port.holdConnectionsUntil(MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId())
                     .thenCompose(_ -> rotation.applied()));
             HandlerRegistry handlers = StaleMetadataHandler.around(
                     KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
-            HandlerRegistry guarded = Authorization.of(config, plan, brokers(login), core.view(), handlers);
-            quotas = new Quotas(core.view(), accounts(config), System::nanoTime);
-            open(MeteredHandler.around(guarded, quotas));
+            HandlerRegistry authorized = AuthorizerSetup.forBroker(config, plan, interBrokerUsers(login), core.view(), handlers);
+            quotas = new ClientQuotaManager(core.view(), quotaTrackers(config), System::nanoTime);
+            open(QuotaEnforcingHandler.around(authorized, quotas));
         } catch (IOException e) {
             stopThreads();
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
-        core.view().addListener(new UnusableConfigs());
-        isrChanges = new IsrChanges(plan.nodeId(), core.incarnationId());
-        core.view().addListener(isrChanges);
+        core.view().addListener(new InvalidConfigLogger());
+        isrChangeMetrics = new IsrChangeMetrics(plan.nodeId(), core.incarnationId());
+        core.view().addListener(isrChangeMetrics);
         core.start(endpoints());
     }
 
     /** As whom brokers reach each other; empty where nobody asks. */
-    private Optional<Predicate<String>> brokers(@Nullable SaslLogin login) {
-        Optional<Predicate<String>> likeThisOne = login != null
+    private Optional<Predicate<String>> interBrokerUsers(@Nullable SaslLogin login) {
+        Optional<Predicate<String>> isOwnUser = login != null
                 ? Optional.of(user -> user.equals(login.user()))
-                : Optional.ofNullable(encryption.of(plan.interBrokerListener()))
-                        .filter(Tls::asksForCertificates)
-                        .map(tls -> tls.keys()::isOwn);
-        Optional<NodeNames> names = NodeNames.of(config);
-        return likeThisOne.map(
-                like -> names.<Predicate<String>>map(all -> all::isNode).orElse(like));
+                : Optional.ofNullable(nodeTls.of(plan.interBrokerListener()))
+                        .filter(ListenerTls::requiresClientAuth)
+                        .map(tls -> tls.keys()::isOwnPrincipal);
+        Optional<NodePrincipals> names = NodePrincipals.of(config);
+        return isOwnUser.map(
+                fallback -> names.<Predicate<String>>map(all -> all::isNode).orElse(fallback));
     }
 
-    private static Accounts accounts(BrokerConfig config) {
-        return new Accounts(
+    private static QuotaTrackers quotaTrackers(BrokerConfig config) {
+        return new QuotaTrackers(
                 config.get(QuotaKeys.WINDOWS), TimeUnit.SECONDS.toNanos(config.get(QuotaKeys.WINDOW_SECONDS)));
     }
 
@@ -194,7 +194,7 @@ final class BrokerRole implements AutoCloseable {
                         os.getMaxFileDescriptorCount(),
                         os.getTotalMemorySize(),
                         Runtime.getRuntime().maxMemory())
-                : USUAL_LIMITS;
+                : DEFAULT_LIMITS;
     }
 
     /** A broker that has only just registered is not in service yet, but has caught up. */
@@ -208,13 +208,13 @@ final class BrokerRole implements AutoCloseable {
 
     private void open(HandlerRegistry handlers) throws IOException {
         for (Listener listener : plan.listeners()) {
-            KafkaPort.Bound bound = port.open(
+            SocketServer.BoundListener bound = port.open(
                     listener.name(),
                     listener.address().host(),
                     listener.address().port(),
                     handlers,
                     logins(listener.name()),
-                    encryption.of(listener.name()));
+                    nodeTls.of(listener.name()));
             ports.put(listener.name(), bound.port());
         }
     }
@@ -223,11 +223,11 @@ final class BrokerRole implements AutoCloseable {
         return Objects.requireNonNull(logins.get(listener), listener);
     }
 
-    private static PortSettings portSettings(BrokerConfig config) {
+    private static SocketServerSettings socketServerSettings(BrokerConfig config) {
         long requestBytes = config.get(NetKeys.QUEUED_BYTES);
-        return new PortSettings(
+        return new SocketServerSettings(
                 config.get(NetKeys.REQUEST_BYTES),
-                IN_FLIGHT_MAX,
+                MAX_IN_FLIGHT_REQUESTS,
                 requestBytes < 0 ? Runtime.getRuntime().maxMemory() / 4 : requestBytes,
                 config.get(NetKeys.SEND_BUFFER),
                 config.get(NetKeys.RECEIVE_BUFFER),
@@ -262,12 +262,12 @@ final class BrokerRole implements AutoCloseable {
         return core;
     }
 
-    Quotas quotas() {
+    ClientQuotaManager quotas() {
         return quotas;
     }
 
-    IsrChanges isrChanges() {
-        return isrChanges;
+    IsrChangeMetrics isrChangeMetrics() {
+        return isrChangeMetrics;
     }
 
     DiskMetrics diskMetrics() {
@@ -280,30 +280,30 @@ final class BrokerRole implements AutoCloseable {
      * @param file the key that names the operator's settings for it
      * @throws StartupException when these cannot be read
      */
-    OwnClient ownClient(ConfigKey<String> file, boolean wantsPassword) throws StartupException {
-        List<OwnClient.Door> doors = endpoints().stream()
-                .map(at -> new OwnClient.Door(
-                        at,
-                        logins(at.listener()).mechanisms().stream()
+    InternalClientConfig internalClient(ConfigKey<String> file, boolean requiresSignIn) throws StartupException {
+        List<InternalClientConfig.ListenerInfo> listeners = endpoints().stream()
+                .map(endpoint -> new InternalClientConfig.ListenerInfo(
+                        endpoint,
+                        logins(endpoint.listener()).mechanisms().stream()
                                 .map(SaslMechanism::name)
                                 .toList()))
                 .toList();
 
-        return OwnClient.of(config, plan.interBrokerListener(), doors, HostedTools.given(config, file), wantsPassword);
+        return InternalClientConfig.of(config, plan.interBrokerListener(), listeners, HostedTools.clientOverrides(config, file), requiresSignIn);
     }
 
     /** The heartbeats of the event loops. */
-    List<Turn> turns() {
-        return shards.turns();
+    List<Turn> loopHeartbeats() {
+        return shards.iterations();
     }
 
     /** Those of the loops that serve connections. */
-    List<Turn> servingTurns() {
-        return turns().subList(0, shards.count());
+    List<Turn> networkLoopHeartbeats() {
+        return loopHeartbeats().subList(0, shards.count());
     }
 
-    NetMetrics netMetrics() {
-        return netMetrics;
+    NetworkMetrics networkMetrics() {
+        return networkMetrics;
     }
 
     /** The port that {@code listener} is bound to. */
@@ -316,9 +316,9 @@ final class BrokerRole implements AutoCloseable {
     }
 
     /** Moves the leaderships away, as the first part of an orderly end. */
-    void handOver() {
+    void controlledShutdown() {
         if (config.get(NodeKeys.CONTROLLED_SHUTDOWN)) {
-            await(core.handOver(HAND_OVER_MS), HAND_OVER_MS + 500, "handing over leaderships");
+            await(core.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT_MS), CONTROLLED_SHUTDOWN_TIMEOUT_MS + 500, "handing over leaderships");
         }
     }
 
@@ -326,7 +326,7 @@ final class BrokerRole implements AutoCloseable {
     @Override
     public void close() {
         port.stopAccepting();
-        await(core.close(), CLOSE_LOGS_MS, "closing the logs");
+        await(core.close(), CLOSE_LOGS_TIMEOUT_MS, "closing the logs");
         stopThreads();
     }
 
@@ -339,11 +339,11 @@ final class BrokerRole implements AutoCloseable {
         probeIo.shutdown();
     }
 
-    private static void await(CompletableFuture<Void> done, long timeoutMs, String what) {
+    private static void await(CompletableFuture<Void> done, long timeoutMs, String operation) {
         try {
             done.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).join();
         } catch (RuntimeException e) {
-            LOG.warn("Gave up {} after {} ms: {}", what, timeoutMs, e.toString());
+            LOG.warn("Gave up {} after {} ms: {}", operation, timeoutMs, e.toString());
         }
     }
 }

@@ -3,14 +3,14 @@ package io.odradek.broker.app;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodeNames;
-import io.odradek.broker.config.NodePlan;
-import io.odradek.broker.control.ConnectionCaps;
+import io.odradek.broker.config.NodePrincipals;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.control.ControllerConnectionLimits;
 import io.odradek.broker.control.ControllerConnector;
 import io.odradek.broker.control.ControllerListener;
 import io.odradek.broker.security.SaslLogin;
-import io.odradek.broker.security.TokenLogins;
-import io.odradek.broker.tls.ControlTls;
+import io.odradek.broker.security.DelegationTokenCredentials;
+import io.odradek.broker.tls.ControllerTls;
 import io.odradek.controller.image.config.AddressLimit;
 import io.odradek.controller.image.config.AuthorizerKeys;
 import io.odradek.controller.image.config.BrokerKeys;
@@ -37,8 +37,8 @@ final class ControlSecurity implements AutoCloseable {
     private static final int UNLIMITED = Integer.MAX_VALUE;
 
     private final BrokerConfig config;
-    private final NodePlan plan;
-    private final @Nullable ControlTls tls;
+    private final NodeTopology plan;
+    private final @Nullable ControllerTls tls;
     private final @Nullable SaslFactory sasl;
     private final @Nullable SaslLogin login;
     private final ControlAccess access;
@@ -48,60 +48,60 @@ final class ControlSecurity implements AutoCloseable {
      *
      * @param tls null where the controller listener has no keys
      */
-    ControlSecurity(BrokerConfig config, NodePlan plan, @Nullable ControlTls tls, Disk disk) {
+    ControlSecurity(BrokerConfig config, NodeTopology plan, @Nullable ControllerTls tls, Disk disk) {
         this.config = config;
         this.plan = plan;
         this.tls = tls;
-        String protocol = Objects.requireNonNull(plan.protocols().get(plan.controllers()));
+        String protocol = Objects.requireNonNull(plan.protocols().get(plan.controllerListenerName()));
         this.sasl = protocol.startsWith("SASL") ? new SaslFactory(config, plan, new SecureRandom(), disk) : null;
         this.login = sasl == null ? null : Objects.requireNonNull(sasl.controllerLogin());
-        @Nullable ControlTls outgoing = protocol.endsWith("SSL") ? tls : null;
-        @Nullable SaslLogin own = login;
+        @Nullable ControllerTls outgoing = protocol.endsWith("SSL") ? tls : null;
+        @Nullable SaslLogin ownLogin = login;
         this.access = new ControlAccess(
-                this::accepting,
+                this::serverCredentials,
                 protocol.equals("PLAINTEXT")
-                        ? ControlAccess.OPEN.connecting()
-                        : () -> ControllerConnector.credentials(outgoing, own));
+                        ? ControlAccess.OPEN.channelCredentials()
+                        : () -> ControllerConnector.credentials(outgoing, ownLogin));
     }
 
     ControlAccess access() {
         return access;
     }
 
-    private ServerCredentials accepting(ControlAccess.Facts facts) {
-        String listener = plan.controllers();
-        ConnectionCaps caps = caps();
+    private ServerCredentials serverCredentials(ControlAccess.ListenerContext listenerContext) {
+        String listener = plan.controllerListenerName();
+        ControllerConnectionLimits limits = connectionLimits();
         boolean authenticates = tls != null || sasl != null;
         if (!authenticates && !config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
             LOG.warn(
                     "The controller listener {} uses PLAINTEXT, so whoever reaches it bypasses the authorizer. Use SSL or SASL, or keep it on a trusted network.",
                     listener);
         }
-        if (!authenticates && caps.isUnlimited()) {
+        if (!authenticates && limits.isUnlimited()) {
             return InsecureServerCredentials.create();
         }
         @Nullable
         PrincipalBuilderPlugin builder =
                 authenticates ? config.plugins().principalBuilder(listener).orElse(null) : null;
-        KnownNodes nodes = new KnownNodes(config, plan, builder == null ? this::isOwn : _ -> false, facts);
+        NodeAdmissionPolicy nodes = new NodeAdmissionPolicy(config, plan, builder == null ? this::isOwnUser : _ -> false, listenerContext);
         nodes.reportPlaintext(tls != null);
-        return new ControllerListener(listener, tls, saslOf(facts), builder, nodes, caps).credentials();
+        return new ControllerListener(listener, tls, saslOf(listenerContext), builder, nodes, limits).credentials();
     }
 
-    private boolean isOwn(String user) {
+    private boolean isOwnUser(String user) {
         return login != null
                 ? login.user().equals(user)
-                : tls != null && tls.keys().isOwn(user);
+                : tls != null && tls.keys().isOwnPrincipal(user);
     }
 
-    private ControllerListener.@Nullable Sasl saslOf(ControlAccess.Facts facts) {
+    private ControllerListener.@Nullable Sasl saslOf(ControlAccess.ListenerContext listenerContext) {
         if (sasl == null || login == null) {
             return null;
         }
-        String listener = plan.controllers();
-        TokenLogins noTokens = new TokenLogins(null, Map::of, System::currentTimeMillis, new SecureRandom());
+        String listener = plan.controllerListenerName();
+        DelegationTokenCredentials noTokens = new DelegationTokenCredentials(null, Map::of, System::currentTimeMillis, new SecureRandom());
         return new ControllerListener.Sasl(
-                sasl.mechanisms(listener, new ControllerCredentials(facts, login, NodeNames.of(config)), noTokens),
+                sasl.mechanisms(listener, new ControllerCredentials(listenerContext, login, NodePrincipals.of(config)), noTokens),
                 sasl.receiveBytesMax(listener),
                 sasl.failureDelayMs(listener));
     }
@@ -109,7 +109,7 @@ final class ControlSecurity implements AutoCloseable {
     /**
      * The listener's own limits, and the addresses that may not connect at all. Other broker-wide limits count only clients.
      */
-    private ConnectionCaps caps() {
+    private ControllerConnectionLimits connectionLimits() {
         List<AddressLimit> overrides = config.get(NetKeys.CONNECTIONS_OF_ADDRESSES);
         boolean allowList = config.get(NetKeys.CONNECTIONS_PER_IP) == 0 && !overrides.isEmpty();
         Map<InetAddress, Integer> byAddress = new HashMap<>();
@@ -120,11 +120,11 @@ final class ControlSecurity implements AutoCloseable {
                 }
             }
         }
-        return new ConnectionCaps(
-                config.get(BrokerKeys.ofListener(plan.controllers(), NetKeys.CONNECTIONS)),
+        return new ControllerConnectionLimits(
+                config.get(BrokerKeys.ofListener(plan.controllerListenerName(), NetKeys.CONNECTIONS)),
                 allowList ? 0 : UNLIMITED,
                 byAddress,
-                config.get(BrokerKeys.ofListener(plan.controllers(), NetKeys.CONNECTION_RATE)));
+                config.get(BrokerKeys.ofListener(plan.controllerListenerName(), NetKeys.CONNECTION_RATE)));
     }
 
     private static InetAddress[] addresses(String host) {
@@ -132,7 +132,7 @@ final class ControlSecurity implements AutoCloseable {
             return InetAddress.getAllByName(host);
         } catch (UnknownHostException e) {
             throw new ConfigException("%s has the host %s, which cannot be resolved: correct or remove it."
-                    .formatted(NetKeys.CONNECTIONS_OF_ADDRESSES.name(), ConfigKey.shown(host)));
+                    .formatted(NetKeys.CONNECTIONS_OF_ADDRESSES.name(), ConfigKey.displayValue(host)));
         }
     }
 

@@ -2,14 +2,14 @@ package io.odradek.broker.app;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.odradek.broker.api.ForwardedApis;
-import io.odradek.broker.api.Forwarder;
+import io.odradek.broker.api.ControllerForwarder;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.net.TopicRights;
-import io.odradek.broker.rights.Authority;
-import io.odradek.broker.rights.Guards;
+import io.odradek.broker.net.TopicPermissions;
+import io.odradek.broker.rights.Authorizer;
+import io.odradek.broker.rights.ApiGuards;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.SecurityLevel;
@@ -50,57 +50,57 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
     private final Shard shard;
     private final Supplier<ClusterImage> committed;
     private final String listener;
-    private final Guards guards;
+    private final ApiGuards guards;
 
     /** Unanswered requests that an authorizer plug-in has delayed. Its queue and timeout bound their number. */
-    private final Map<Uuid, Call> delayed = new HashMap<>();
+    private final Map<Uuid, ForwardedCall> delayed = new HashMap<>();
 
     /** @param listener the controller's, as an authorizer plug-in is shown it */
-    ControllerAuthorizer(Shard shard, Supplier<ClusterImage> committed, String listener, Authority authority) {
+    ControllerAuthorizer(Shard shard, Supplier<ClusterImage> committed, String listener, Authorizer authorizer) {
         this.shard = shard;
         this.committed = committed;
         this.listener = listener;
-        this.guards = new Guards(authority, false);
+        this.guards = new ApiGuards(authorizer, false);
     }
 
     @Override
     public void authorize(
             ForwardRequest request,
             BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute,
-            Consumer<ForwardResponse> respond) {
-        @Nullable Call earlier = request.hasRequestId() ? delayed.get(request.getRequestId()) : null;
+            Consumer<ForwardResponse> callback) {
+        @Nullable ForwardedCall earlier = request.hasRequestId() ? delayed.get(request.getRequestId()) : null;
         if (earlier != null) {
-            earlier.retriedBy(respond);
+            earlier.retriedBy(callback);
             return;
         }
-        Call call = new Call(request, execute, respond);
-        call.catching(call::start);
+        ForwardedCall forwardedCall = new ForwardedCall(request, execute, callback);
+        forwardedCall.runGuarded(forwardedCall::start);
     }
 
     /** Releases 1 and 2 create the coordinators' topics in the name of the client that first needs them. */
     private boolean isInternalTopicOfEarlierRelease(Request request) {
         return request instanceof CreateTopicsRequest create
-                && create.topics().stream().allMatch(topic -> CoordinatorTopics.has(topic.name()))
+                && create.topics().stream().allMatch(topic -> CoordinatorTopics.contains(topic.name()))
                 && committed.get().brokers().values().stream().anyMatch(SecurityLevel::isIgnoredBy);
     }
 
     /** One forwarded request. */
-    private final class Call implements Responder {
+    private final class ForwardedCall implements Responder {
         private final ForwardRequest forwarded;
         private final BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute;
-        private Consumer<ForwardResponse> respond;
+        private Consumer<ForwardResponse> callback;
         private final short version;
         private ForwardResponse executed = ForwardResponse.getDefaultInstance();
         private boolean executing;
-        private boolean answered;
+        private boolean responded;
 
-        Call(
+        ForwardedCall(
                 ForwardRequest forwarded,
                 BiConsumer<ForwardRequest, Consumer<ForwardResponse>> execute,
-                Consumer<ForwardResponse> respond) {
+                Consumer<ForwardResponse> callback) {
             this.forwarded = forwarded;
             this.execute = execute;
-            this.respond = respond;
+            this.callback = callback;
             this.version = (short) forwarded.getApiVersion();
         }
 
@@ -108,7 +108,7 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
             // Every client has an address. A request without one is the node's own, which the controller listener has
             // admitted.
             if (forwarded.getClientHost().isEmpty()) {
-                execute.accept(forwarded, this::answer);
+                execute.accept(forwarded, this::respond);
                 return;
             }
             @Nullable ApiKey key = ApiKey.forId(forwarded.getApiKey());
@@ -122,19 +122,19 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
             Request request = Messages.readRequest(
                     handler.key(), new WireReader(forwarded.getBody().asReadOnlyByteBuffer()), version);
             if (isInternalTopicOfEarlierRelease(request)) {
-                execute.accept(forwarded, this::answer);
+                execute.accept(forwarded, this::respond);
                 return;
             }
             guards.around(handler).handle(context(), request, this);
-            if (!executing && !answered && forwarded.hasRequestId()) {
+            if (!executing && !responded && forwarded.hasRequestId()) {
                 delayed.put(forwarded.getRequestId(), this);
             }
         }
 
         /** A broker resends a request after 2 s. If each attempt called a slower plug-in again, none would get its response. */
         void retriedBy(Consumer<ForwardResponse> retry) {
-            Consumer<ForwardResponse> abandoned = respond;
-            respond = retry;
+            Consumer<ForwardResponse> abandoned = callback;
+            callback = retry;
             abandoned.accept(ForwardResponse.newBuilder()
                     .setErrorCode(ErrorCode.REQUEST_TIMED_OUT.code())
                     .build());
@@ -153,20 +153,20 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
                     shard,
                     ClientSoftware.UNKNOWN,
                     null,
-                    TopicRights.ALL,
+                    TopicPermissions.ALL,
                     principal.original());
         }
 
         private void execute(Request allowed, Responder responder) {
             executing = true;
-            ForwardRequest rest = forwarded.toBuilder()
-                    .setBody(Forwarder.envelope(allowed, version).getBody())
+            ForwardRequest authorized = forwarded.toBuilder()
+                    .setBody(ControllerForwarder.envelope(allowed, version).getBody())
                     .build();
             execute.accept(
-                    rest,
-                    result -> catching(() -> {
+                    authorized,
+                    result -> runGuarded(() -> {
                         if (result.getErrorCode() != 0) {
-                            answer(result);
+                            respond(result);
                             return;
                         }
                         executed = result;
@@ -177,10 +177,10 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
 
         @Override
         public void reply(Response response) {
-            catching(() -> {
+            runGuarded(() -> {
                 ByteBuffer body = ByteBuffer.allocate(response.size(version));
                 response.write(new WireWriter(body), version);
-                answer(executed.toBuilder()
+                respond(executed.toBuilder()
                         .setBody(UnsafeByteOperations.unsafeWrap(body.flip()))
                         .build());
             });
@@ -192,12 +192,12 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
         }
 
         @Override
-        public void close(String why) {
-            fail(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "The controller refused the request: " + why + ".");
+        public void close(String reason) {
+            fail(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "The controller refused the request: " + reason + ".");
         }
 
         /** An exception on the controller's shard would stop the node. */
-        void catching(Runnable step) {
+        void runGuarded(Runnable step) {
             try {
                 step.run();
             } catch (MalformedMessageException e) {
@@ -212,17 +212,17 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
         }
 
         private void fail(ErrorCode error, String message) {
-            answer(ForwardResponse.newBuilder()
+            respond(ForwardResponse.newBuilder()
                     .setErrorCode(error.code())
                     .setErrorMessage(message)
                     .build());
         }
 
-        private void answer(ForwardResponse response) {
-            if (!answered) {
-                answered = true;
+        private void respond(ForwardResponse response) {
+            if (!responded) {
+                responded = true;
                 delayed.remove(forwarded.getRequestId(), this);
-                respond.accept(response);
+                callback.accept(response);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.odradek.broker.app;
 
-import io.odradek.broker.config.NodeNames;
+import io.odradek.broker.config.NodePrincipals;
 import io.odradek.broker.security.SaslLogin;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
@@ -18,32 +18,32 @@ import java.util.function.Supplier;
  * users of {@code node.principal} that it was formatted with. Thread-safe.
  */
 final class ControllerCredentials implements Supplier<Map<ScramUser, ScramCredential>> {
-    private final ControlAccess.Facts facts;
-    private final Map<ScramUser, ScramCredential> own = new HashMap<>();
-    private final Map<ScramUser, ScramCredential> ofNodes = new HashMap<>();
+    private final ControlAccess.ListenerContext listenerContext;
+    private final Map<ScramUser, ScramCredential> ownLogin = new HashMap<>();
+    private final Map<ScramUser, ScramCredential> nodeUsers = new HashMap<>();
 
-    ControllerCredentials(ControlAccess.Facts facts, SaslLogin login, Optional<NodeNames> names) {
-        this.facts = facts;
+    ControllerCredentials(ControlAccess.ListenerContext listenerContext, SaslLogin login, Optional<NodePrincipals> names) {
+        this.listenerContext = listenerContext;
         login.credential()
                 .ifPresent(credential ->
-                        own.put(ScramHash.ofMechanism(login.mechanism()).user(login.user()), credential));
-        facts.initialUsers().forEach((user, credential) -> {
+                        ownLogin.put(ScramHash.ofMechanism(login.mechanism()).user(login.user()), credential));
+        listenerContext.initialUsers().forEach((user, credential) -> {
             if (names.isPresent() && names.get().isNode(user.user())) {
-                ofNodes.put(user, credential);
+                nodeUsers.put(user, credential);
             }
         });
     }
 
     @Override
     public Map<ScramUser, ScramCredential> get() {
-        ClusterImage image = facts.committed().get();
+        ClusterImage image = listenerContext.committed().get();
         boolean hasMetadata = !image.clusterId().isEmpty();
-        if (hasMetadata && facts.leaderId().getAsInt() >= 0) {
+        if (hasMetadata && listenerContext.leaderId().getAsInt() >= 0) {
             return image.access().credentials();
         }
         Map<ScramUser, ScramCredential> provisional =
-                new HashMap<>(hasMetadata ? image.access().credentials() : ofNodes);
-        provisional.putAll(own);
+                new HashMap<>(hasMetadata ? image.access().credentials() : nodeUsers);
+        provisional.putAll(ownLogin);
         return provisional;
     }
 }

@@ -2,13 +2,13 @@ package io.odradek.broker.app;
 
 import com.google.protobuf.ByteString;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.NodeTopology;
 import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerNode;
 import io.odradek.controller.image.config.LimitKeys;
 import io.odradek.controller.image.config.Listener;
 import io.odradek.controller.image.config.NodeKeys;
-import io.odradek.controller.state.Patience;
+import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.TransferFiles;
@@ -30,7 +30,7 @@ final class ControllerRole {
     private static final String METADATA_LOG = "__cluster_metadata-0";
 
     /** Beside it, from its first start on: the id of the directory that it was begun in. */
-    private static final String BEGUN = ".metadata-log-begun";
+    private static final String LOG_MARKER_FILE = ".metadata-log-begun";
 
     private static final int ID_BYTES_MAX = 100;
 
@@ -38,21 +38,21 @@ final class ControllerRole {
 
     static ControllerNode start(
             BrokerConfig config,
-            NodePlan plan,
-            Quorum quorum,
-            Directories directories,
-            Encryption encryption,
+            NodeTopology plan,
+            QuorumBootstrap quorum,
+            NodeDirectories nodeDirectories,
+            NodeTls nodeTls,
             Disk disk,
             Consumer<Throwable> fatal)
             throws StartupException {
         Listener listener =
                 plan.controllerListener().orElseThrow(() -> new StartupException("There is no controller listener."));
         Path directory = plan.metadataDir().resolve(METADATA_LOG);
-        Path begun = plan.metadataDir().resolve(BEGUN);
+        Path marker = plan.metadataDir().resolve(LOG_MARKER_FILE);
         try {
             disk.createDirectories(directory);
-            boolean known = isOf(disk, begun, directories.metadataId());
-            if (quorum.dynamic() && known && disk.list(directory).isEmpty()) {
+            boolean hadLog = markerMatches(disk, marker, nodeDirectories.metadataId());
+            if (quorum.dynamic() && hadLog && disk.list(directory).isEmpty()) {
                 throw new StartupException(
                         "The metadata log of this controller is gone: %s is empty, and was not. The other controllers count on what it had acknowledged. Bring it back; or remove this voter (kafka-metadata-quorum.sh remove-controller), format %s anew and let the controller join again."
                                 .formatted(directory, plan.metadataDir()));
@@ -60,24 +60,24 @@ final class ControllerRole {
             ControllerNode node = ControllerNode.start(
                     new ControllerConfig(
                             plan.nodeId(),
-                            directories.clusterId(),
+                            nodeDirectories.clusterId(),
                             listener.address().host(),
                             listener.address().port(),
-                            quorum.config(plan, directories.metadataId(), config.get(NodeKeys.QUORUM_AUTO_JOIN)),
+                            quorum.config(plan, nodeDirectories.metadataId(), config.get(NodeKeys.QUORUM_AUTO_JOIN)),
                             directory,
                             config.get(NodeKeys.ELECTION_TIMEOUT_MS),
-                            new Patience(config.get(NodeKeys.SESSION_TIMEOUT_MS), config.suspectTimeoutMs()),
+                            new BrokerSessionTimeouts(config.get(NodeKeys.SESSION_TIMEOUT_MS), config.suspectTimeoutMs()),
                             LimitKeys.withPartitionLimit(
                                     config.given(), Runtime.getRuntime().maxMemory()),
-                            users(disk, plan.metadataDir()),
-                            imported(disk, plan.metadataDir()),
+                            initialUsers(disk, plan.metadataDir()),
+                            importedMetadata(disk, plan.metadataDir()),
                             InitialFeatures.read(disk, plan.metadataDir()),
-                            Authorization.ofController(config, plan, directories.clusterId())),
+                            AuthorizerSetup.forController(config, plan, nodeDirectories.clusterId())),
                     disk,
-                    encryption.controllers(),
+                    nodeTls.controllers(),
                     fatal);
-            if (quorum.dynamic() && !known) {
-                remember(disk, begun, directories.metadataId());
+            if (quorum.dynamic() && !hadLog) {
+                writeMarker(disk, marker, nodeDirectories.metadataId());
             }
             return node;
         } catch (IOException e) {
@@ -85,14 +85,14 @@ final class ControllerRole {
         }
     }
 
-    private static ByteString imported(Disk disk, Path directory) throws IOException {
+    private static ByteString importedMetadata(Disk disk, Path directory) throws IOException {
         return TransferFiles.read(disk, directory.resolve(TransferFiles.INITIAL_METADATA))
                 .map(ByteString::copyFrom)
                 .orElse(ByteString.EMPTY);
     }
 
     /** They count only where the cluster begins; then they can still be added. */
-    private static InitialUsers users(Disk disk, Path directory) {
+    private static InitialUsers initialUsers(Disk disk, Path directory) {
         try {
             return InitialUsers.read(disk, directory);
         } catch (IOException e) {
@@ -102,17 +102,17 @@ final class ControllerRole {
     }
 
     /** Formatting draws another id: then nobody counts on what was there. */
-    private static boolean isOf(Disk disk, Path begun, UUID directoryId) throws IOException {
-        return WholeFile.read(disk, begun, ID_BYTES_MAX)
+    private static boolean markerMatches(Disk disk, Path marker, UUID directoryId) throws IOException {
+        return WholeFile.read(disk, marker, ID_BYTES_MAX)
                 .filter(StandardCharsets.UTF_8.encode(directoryId.toString())::equals)
                 .isPresent();
     }
 
-    private static void remember(Disk disk, Path begun, UUID directoryId) {
+    private static void writeMarker(Disk disk, Path marker, UUID directoryId) {
         try {
-            WholeFile.replace(disk, begun, StandardCharsets.UTF_8.encode(directoryId.toString()));
+            WholeFile.replace(disk, marker, StandardCharsets.UTF_8.encode(directoryId.toString()));
         } catch (IOException e) {
-            LOG.warn("Cannot write {}; the next start tries again: {}", begun, e.getMessage());
+            LOG.warn("Cannot write {}; the next start tries again: {}", marker, e.getMessage());
         }
     }
 }

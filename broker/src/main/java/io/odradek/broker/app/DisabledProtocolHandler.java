@@ -1,7 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.net.ApiHandler;
-import io.odradek.broker.net.HandlerInFront;
+import io.odradek.broker.net.DelegatingHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses the APIs of a group protocol that {@code group.coordinator.rebalance.protocols} leaves out. */
-record DisabledProtocolHandler<Q extends Request>(ApiHandler<Q> behind, String protocol) implements HandlerInFront<Q> {
+record DisabledProtocolHandler<Q extends Request>(ApiHandler<Q> delegate, String protocol) implements DelegatingHandler<Q> {
     private static final Map<ApiKey, String> PROTOCOLS = Map.of(
             ApiKey.CONSUMER_GROUP_HEARTBEAT,
             "consumer",
@@ -26,7 +26,7 @@ record DisabledProtocolHandler<Q extends Request>(ApiHandler<Q> behind, String p
             "streams");
 
     static HandlerRegistry around(HandlerRegistry all, List<String> enabled) {
-        return all.with(handler -> {
+        return all.wrap(handler -> {
             @Nullable String protocol = PROTOCOLS.get(handler.key());
             return protocol == null || enabled.contains(protocol)
                     ? handler

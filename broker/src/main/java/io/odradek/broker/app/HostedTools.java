@@ -32,12 +32,12 @@ final class HostedTools {
      * @param name of a class below {@code io.odradek.tools} whose constructor takes the two maps
      * @throws IOException when it is not there, or refuses its settings
      */
-    <T> T create(String name, Class<T> as, Map<String, String> client, Map<String, String> options) throws IOException {
+    <T> T create(String name, Class<T> type, Map<String, String> client, Map<String, String> options) throws IOException {
         try {
             // Apache's clients look for their parts there, and so do the threads that they start.
             Thread.currentThread().setContextClassLoader(loader());
-            return loader().loadClass(Own.TOOLS + name)
-                    .asSubclass(as)
+            return loader().loadClass(ToolsClassLoader.TOOLS + name)
+                    .asSubclass(type)
                     .getConstructor(Map.class, Map.class)
                     .newInstance(client, options);
         } catch (InvocationTargetException e) {
@@ -48,8 +48,8 @@ final class HostedTools {
     }
 
     /** The operator's client settings, from the file that this key names. */
-    static Map<String, String> given(BrokerConfig config, ConfigKey<String> file) throws StartupException {
-        return config.get(file).isEmpty() ? Map.of() : Arguments.read(Path.of(config.get(file)));
+    static Map<String, String> clientOverrides(BrokerConfig config, ConfigKey<String> file) throws StartupException {
+        return config.get(file).isEmpty() ? Map.of() : ServerArguments.read(Path.of(config.get(file)));
     }
 
     /** Ends what {@link #create} made, if it did. */
@@ -77,16 +77,16 @@ final class HostedTools {
                     }
                 }
             }
-            loader = new Own(jars);
+            loader = new ToolsClassLoader(jars);
         }
         return loader;
     }
 
     /** Never takes the tools from the node, which has their jar without what it needs where it reads a brought log configuration. */
-    private static final class Own extends URLClassLoader {
+    private static final class ToolsClassLoader extends URLClassLoader {
         static final String TOOLS = "io.odradek.tools.";
 
-        Own(List<URL> jars) {
+        ToolsClassLoader(List<URL> jars) {
             super("tools", jars.toArray(URL[]::new), HostedTools.class.getClassLoader());
         }
 

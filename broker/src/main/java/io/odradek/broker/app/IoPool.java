@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Threads for disk work. They are never interrupted: that would close the files they use. */
 final class IoPool {
     /** Work that waits; a shard that finds the queue full does its own work, and so slows down. */
-    private static final int QUEUED_MAX = 10_000;
+    private static final int MAX_QUEUED_TASKS = 10_000;
 
     private IoPool() {}
 
@@ -23,7 +23,7 @@ final class IoPool {
                 threads,
                 30,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(QUEUED_MAX),
+                new ArrayBlockingQueue<>(MAX_QUEUED_TASKS),
                 task -> Thread.ofPlatform()
                         .name(prefix + number.incrementAndGet())
                         .daemon(true)

@@ -1,7 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.net.ApiHandler;
-import io.odradek.broker.net.HandlerInFront;
+import io.odradek.broker.net.DelegatingHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Validates changes of keystores and truststores before they are forwarded to the controller, which cannot read this
  * broker's files. If one is invalid, the whole request fails; Apache's admin client sends one request per broker.
  */
-record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> behind, KeystoreRotation rotation)
-        implements HandlerInFront<Q> {
+record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> delegate, KeystoreRotation rotation)
+        implements DelegatingHandler<Q> {
     private static final byte SET = 0;
     private static final byte DELETE = 1;
 
@@ -38,7 +38,7 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> behind, KeystoreRo
     private record Change(String broker, Map<String, String> set, Set<String> deleted, boolean replacesAll) {}
 
     static HandlerRegistry around(HandlerRegistry all, KeystoreRotation rotation) {
-        return all.with(
+        return all.wrap(
                 handler -> handler.key() == ApiKey.ALTER_CONFIGS || handler.key() == ApiKey.INCREMENTAL_ALTER_CONFIGS
                         ? new KeystoreChangeHandler<>(handler, rotation)
                         : handler);
@@ -60,33 +60,33 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> behind, KeystoreRo
                 break;
             }
         }
-        Optional<Change> foreign = changes.stream()
+        Optional<Change> otherBroker = changes.stream()
                 .filter(change -> !change.broker.equals(rotation.brokerName()))
                 .filter(change -> !change.set.isEmpty() || !change.deleted.isEmpty())
                 .findFirst();
-        if (foreign.isPresent()) {
-            refuse(context, request, responder, misdirected(foreign.get().broker));
+        if (otherBroker.isPresent()) {
+            reject(context, request, responder, wrongBrokerMessage(otherBroker.get().broker));
         } else if (touched.isEmpty()) {
-            behind.handle(context, request, responder);
+            delegate.handle(context, request, responder);
         } else {
             var _ = rotation.validate(touched, proposed, isValidateOnly(request))
-                    .thenAccept(flaw -> context.shard()
-                            .execute(() -> flaw.ifPresentOrElse(
-                                    why -> refuse(context, request, responder, why),
-                                    () -> behind.handle(context, request, responder))));
+                    .thenAccept(error -> context.shard()
+                            .execute(() -> error.ifPresentOrElse(
+                                    reason -> reject(context, request, responder, reason),
+                                    () -> delegate.handle(context, request, responder))));
         }
     }
 
-    private String misdirected(String broker) {
+    private String wrongBrokerMessage(String broker) {
         return broker.isEmpty()
                 ? "Keystores and truststores cannot be set at the default cluster level; a broker id must be specified."
                 : "This is broker %s and cannot validate the keystores of broker %s: send the request to that one."
-                        .formatted(rotation.brokerName(), ConfigKey.shown(broker));
+                        .formatted(rotation.brokerName(), ConfigKey.displayValue(broker));
     }
 
-    private void refuse(RequestContext context, Q request, Responder responder, String why) {
+    private void reject(RequestContext context, Q request, Responder responder, String reason) {
         responder.reply(
-                behind.failure(context, request, ErrorCode.INVALID_REQUEST, why).orElseThrow());
+                delegate.failure(context, request, ErrorCode.INVALID_REQUEST, reason).orElseThrow());
     }
 
     private static boolean isValidateOnly(Request request) {
@@ -101,7 +101,7 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> behind, KeystoreRo
             for (var resource : all.resources()) {
                 if (resource.resourceType() == ConfigResource.Type.BROKER.code()) {
                     Change change = new Change(resource.resourceName(), new HashMap<>(), new TreeSet<>(), true);
-                    resource.configs().forEach(config -> note(change, config.name(), SET, config.value()));
+                    resource.configs().forEach(config -> addConfig(change, config.name(), SET, config.value()));
                     changes.add(change);
                 }
             }
@@ -110,7 +110,7 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> behind, KeystoreRo
                 if (resource.resourceType() == ConfigResource.Type.BROKER.code()) {
                     Change change = new Change(resource.resourceName(), new HashMap<>(), new TreeSet<>(), false);
                     resource.configs()
-                            .forEach(config -> note(change, config.name(), config.configOperation(), config.value()));
+                            .forEach(config -> addConfig(change, config.name(), config.configOperation(), config.value()));
                     changes.add(change);
                 }
             }
@@ -119,7 +119,7 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> behind, KeystoreRo
     }
 
     /** The controller refuses other operations on these keys, and missing values. */
-    private static void note(Change change, String name, byte operation, @Nullable String value) {
+    private static void addConfig(Change change, String name, byte operation, @Nullable String value) {
         if (!KeystoreRotation.isStoreKey(name)) {
             return;
         }

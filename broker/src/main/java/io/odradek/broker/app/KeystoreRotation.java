@@ -1,8 +1,8 @@
 package io.odradek.broker.app;
 
-import io.odradek.broker.config.TlsPlan;
+import io.odradek.broker.config.TlsConfigurer;
 import io.odradek.broker.metadata.MetadataListener;
-import io.odradek.broker.tls.KeyRing;
+import io.odradek.broker.tls.KeyStoreReloader;
 import io.odradek.broker.tls.TlsException;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
@@ -30,21 +30,21 @@ import org.slf4j.LoggerFactory;
  */
 final class KeystoreRotation implements MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(KeystoreRotation.class);
-    private static final int VALIDATIONS_MAX = 4;
+    private static final int MAX_CONCURRENT_VALIDATIONS = 4;
     private static final long TIMEOUT_MS = 20_000;
 
     /** Platform threads: a path may lead to a file system that hangs. */
     private static final Executor OWN_THREAD =
             task -> Thread.ofPlatform().name("odradek-keystore").daemon(true).start(task);
 
-    private final TlsPlan plan;
-    private final Map<String, KeyRing<?>> rings;
+    private final TlsConfigurer plan;
+    private final Map<String, KeyStoreReloader<?>> rings;
     private final ConfigResource broker;
-    private final Semaphore validations = new Semaphore(VALIDATIONS_MAX);
+    private final Semaphore validations = new Semaphore(MAX_CONCURRENT_VALIDATIONS);
     private volatile Map<String, String> committed = Map.of();
     private volatile CompletableFuture<Void> applied = CompletableFuture.completedFuture(null);
 
-    KeystoreRotation(TlsPlan plan, Map<String, KeyRing<?>> rings, int nodeId) {
+    KeystoreRotation(TlsConfigurer plan, Map<String, KeyStoreReloader<?>> rings, int nodeId) {
         this.plan = plan;
         this.rings = rings;
         this.broker = ConfigResource.broker(nodeId);
@@ -90,10 +90,10 @@ final class KeystoreRotation implements MetadataListener {
     }
 
     private synchronized void apply() {
-        TlsPlan wanted = plan.with(committed);
+        TlsConfigurer updated = plan.with(committed);
         rings.forEach((listener, ring) -> {
             try {
-                wanted.settings(listener).ifPresent(ring::use);
+                updated.settings(listener).ifPresent(ring::use);
             } catch (ConfigException e) {
                 LOG.error("Failed to apply the dynamic TLS configuration of {}: {}", listener, e.getMessage());
             }
@@ -116,11 +116,11 @@ final class KeystoreRotation implements MetadataListener {
         return CompletableFuture.supplyAsync(
                         () -> {
                             try {
-                                Optional<String> flaw = flaw(touched, proposed);
-                                if (flaw.isEmpty() && !validateOnly && proposed.equals(committed)) {
+                                Optional<String> error = findError(touched, proposed);
+                                if (error.isEmpty() && !validateOnly && proposed.equals(committed)) {
                                     apply();
                                 }
-                                return flaw;
+                                return error;
                             } finally {
                                 validations.release();
                             }
@@ -132,23 +132,23 @@ final class KeystoreRotation implements MetadataListener {
                         e -> Optional.of("The keystore or truststore cannot be used: " + TlsException.reason(e)));
     }
 
-    private Optional<String> flaw(Set<String> touched, Map<String, String> proposed) {
-        Map<String, KeyRing<?>> affected = new TreeMap<>();
+    private Optional<String> findError(Set<String> touched, Map<String, String> proposed) {
+        Map<String, KeyStoreReloader<?>> affected = new TreeMap<>();
         for (String name : touched) {
             String listener = name.split("\\.", -1)[2].toUpperCase(Locale.ROOT);
-            @Nullable KeyRing<?> ring = rings.get(listener);
+            @Nullable KeyStoreReloader<?> ring = rings.get(listener);
             if (ring != null) {
                 affected.put(listener, ring);
             } else if (proposed.containsKey(name)) {
                 return Optional.of("Cannot set %s: broker %s has no such listener with TLS."
-                        .formatted(ConfigKey.shown(name), broker.name()));
+                        .formatted(ConfigKey.displayValue(name), broker.name()));
             }
         }
-        TlsPlan next = plan.with(proposed);
-        for (Map.Entry<String, KeyRing<?>> entry : affected.entrySet()) {
+        TlsConfigurer next = plan.with(proposed);
+        for (Map.Entry<String, KeyStoreReloader<?>> entry : affected.entrySet()) {
             String listener = entry.getKey();
             try {
-                entry.getValue().validate(next.settings(listener).orElseThrow(), next.rotationRules(listener));
+                entry.getValue().validate(next.settings(listener).orElseThrow(), next.keyStoreRotationRules(listener));
             } catch (TlsException | ConfigException e) {
                 return Optional.of("Cannot change the keystore or truststore of the listener %s: %s"
                         .formatted(listener, e.getMessage()));

@@ -17,7 +17,7 @@ final class Log4jLevels implements LogLevels {
     private static final String ROOT = "root";
 
     private static LoggerContext context() {
-        LateLog.await();
+        DeferredLog4jProvider.await();
         return LoggerContext.getContext(false);
     }
 
@@ -38,7 +38,7 @@ final class Log4jLevels implements LogLevels {
     }
 
     @Override
-    public Optional<String> flaw(String logger, String level) {
+    public Optional<String> validate(String logger, String level) {
         if (!all().containsKey(logger)) {
             return Optional.of("Logger " + logger + " does not exist!");
         }

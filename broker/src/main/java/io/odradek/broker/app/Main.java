@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** {@code kafka-server-start.sh}: runs a node until it is told to stop. */
 public final class Main {
-    private static final int FAILED = 1;
+    private static final int EXIT_FAILURE = 1;
 
     private Main() {}
 
@@ -28,12 +28,12 @@ public final class Main {
         Locale.setDefault(Locale.ENGLISH);
         // Logging must outlive everything that is closed by our own shutdown hook.
         System.setProperty("log4j.shutdownHookEnabled", "false");
-        Console.install();
-        lookUpNamesAfresh();
+        AsyncStdout.install();
+        disableDnsCache();
         try {
-            Arguments arguments = Arguments.parse(args);
-            BrokerConfig config = BrokerConfig.of(arguments.properties());
-            run(arguments, config);
+            ServerArguments serverArguments = ServerArguments.parse(args);
+            BrokerConfig config = BrokerConfig.of(serverArguments.properties());
+            run(serverArguments, config);
         } catch (StartupException | ConfigException | PluginException e) {
             fail(String.valueOf(e.getMessage()));
         }
@@ -44,25 +44,25 @@ public final class Main {
      * is none, may be kept for the JVM's usual seconds. Only what is said before the first look-up
      * counts. A security property that somebody set stays.
      */
-    private static void lookUpNamesAfresh() {
+    private static void disableDnsCache() {
         if (Security.getProperty("networkaddress.cache.ttl") == null) {
             Security.setProperty("networkaddress.cache.ttl", "0");
             Security.setProperty("networkaddress.cache.negative.ttl", "0");
         }
     }
 
-    private static void run(Arguments arguments, BrokerConfig given) throws StartupException {
-        LibraryLog.install();
-        LateLog.install(() -> LackOfMemory.listen(Main::end));
+    private static void run(ServerArguments serverArguments, BrokerConfig parsed) throws StartupException {
+        JulLogBridge.install();
+        DeferredLog4jProvider.install(() -> OutOfMemoryHandler.install(Main::exitWithLog));
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         Logger log = LoggerFactory.getLogger(Main.class);
         BrokerConfig config;
         Node node;
         try {
-            config = PluginLoader.load(given);
-            node = Node.start(config, arguments.file(), Main::halt);
+            config = PluginLoader.load(parsed);
+            node = Node.start(config, serverArguments.file(), Main::halt);
         } finally {
-            LateLog.await();
+            DeferredLog4jProvider.await();
         }
         config.warnings().forEach(log::warn);
         // What is wrong with this node alone would have ended it: kafka-server-start.sh -daemon
@@ -74,8 +74,8 @@ public final class Main {
         try {
             node.ready().join();
         } catch (CompletionException e) {
-            if (e.getCause() instanceof RegistrationRefusedException refused) {
-                fail(String.valueOf(refused.getMessage()));
+            if (e.getCause() instanceof RegistrationRefusedException error) {
+                fail(String.valueOf(error.getMessage()));
             }
             if (e.getCause() instanceof TimeoutException) {
                 fail(
@@ -105,33 +105,33 @@ public final class Main {
             node.close();
         } finally {
             LogManager.shutdown();
-            Console.drain();
+            AsyncStdout.drain();
         }
     }
 
     /** One sentence, no stack trace: it is the operator's turn. */
-    private static void fail(String sentence) {
-        System.err.println(sentence);
-        Console.drain();
-        Runtime.getRuntime().halt(FAILED);
+    private static void fail(String message) {
+        System.err.println(message);
+        AsyncStdout.drain();
+        Runtime.getRuntime().halt(EXIT_FAILURE);
     }
 
     /** One sentence in the log; whoever supervises the process starts it again. */
-    private static void end(String sentence) {
+    private static void exitWithLog(String message) {
         try {
             // Past the lines that may still be held: nobody waits for them.
-            LogManager.getLogger(Main.class).error(sentence);
+            LogManager.getLogger(Main.class).error(message);
         } finally {
-            Runtime.getRuntime().halt(FAILED);
+            Runtime.getRuntime().halt(EXIT_FAILURE);
         }
     }
 
     /** A node that may be wrong must not run on. */
-    private static void halt(Throwable why) {
-        LateLog.await();
-        LoggerFactory.getLogger(Main.class).error("This node must stop now.", why);
+    private static void halt(Throwable cause) {
+        DeferredLog4jProvider.await();
+        LoggerFactory.getLogger(Main.class).error("This node must stop now.", cause);
         LogManager.shutdown();
-        Console.drain();
-        Runtime.getRuntime().halt(FAILED);
+        AsyncStdout.drain();
+        Runtime.getRuntime().halt(EXIT_FAILURE);
     }
 }

@@ -20,24 +20,24 @@ final class NativeLibraries {
 
     /** Takes a moment; loads nothing. Before anything that may load one. */
     static void prepare(Collection<Path> logDirs) {
-        List<Path> others = new ArrayList<>();
+        List<Path> fallbacks = new ArrayList<>();
         String logs = System.getProperty(LOGS, "");
         if (!logs.isEmpty()) {
-            others.add(Path.of(logs));
+            fallbacks.add(Path.of(logs));
         }
-        others.addAll(logDirs);
-        String usual = System.getProperty("java.io.tmpdir", "/tmp");
-        Optional<Path> chosen = NativeFolder.choose(others);
+        fallbacks.addAll(logDirs);
+        String tmpDir = System.getProperty("java.io.tmpdir", "/tmp");
+        Optional<Path> chosen = NativeFolder.choose(fallbacks);
         if (chosen.isEmpty()) {
             LOG.warn(
                     "Native libraries cannot be loaded from {} (mounted noexec, or not writable), nor"
                             + " from {}: records in snappy and zstd cannot be converted here. Set"
                             + " KAFKA_OPTS=-Djava.io.tmpdir=... to a folder from which programs may"
                             + " be run.",
-                    usual,
-                    others);
-        } else if (!chosen.get().equals(Path.of(usual))) {
-            LOG.info("Native libraries are loaded from {}, for {} does not allow it.", chosen.get(), usual);
+                    tmpDir,
+                    fallbacks);
+        } else if (!chosen.get().equals(Path.of(tmpDir))) {
+            LOG.info("Native libraries are loaded from {}, for {} does not allow it.", chosen.get(), tmpDir);
         }
     }
 }

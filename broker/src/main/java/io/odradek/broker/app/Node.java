@@ -1,8 +1,8 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodePlan;
-import io.odradek.broker.net.LoopWatch;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.net.EventLoopWatchdog;
 import io.odradek.controller.ControllerNode;
 import io.odradek.controller.image.config.OperationKeys;
 import io.odradek.log.io.Disk;
@@ -21,39 +21,39 @@ import org.slf4j.LoggerFactory;
 public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
-    private final NodePlan plan;
-    private final Directories directories;
-    private final Encryption encryption;
+    private final NodeTopology plan;
+    private final NodeDirectories nodeDirectories;
+    private final NodeTls nodeTls;
     private final @Nullable ControllerNode controller;
     private final @Nullable BrokerRole broker;
-    private final LoopWatch watch;
-    private final Thread renewal;
-    private final Voters voters;
+    private final EventLoopWatchdog loopWatchdog;
+    private final Thread certificateReloader;
+    private final VoterStatusClient voters;
     private final List<Runnable> stopTools = new ArrayList<>();
-    private @Nullable Monitoring monitoring;
+    private @Nullable MonitoringServer monitoring;
 
     private Node(
-            NodePlan plan,
-            Directories directories,
-            Encryption encryption,
-            Voters voters,
+            NodeTopology plan,
+            NodeDirectories nodeDirectories,
+            NodeTls nodeTls,
+            VoterStatusClient voters,
             @Nullable ControllerNode controller,
             @Nullable BrokerRole broker) {
         this.plan = plan;
-        this.directories = directories;
-        this.encryption = encryption;
+        this.nodeDirectories = nodeDirectories;
+        this.nodeTls = nodeTls;
         this.controller = controller;
         this.broker = broker;
         this.voters = voters;
-        List<Turn> turns = new ArrayList<>();
+        List<Turn> heartbeats = new ArrayList<>();
         if (controller != null) {
-            turns.add(controller.turn());
+            heartbeats.add(controller.iteration());
         }
         if (broker != null) {
-            turns.addAll(broker.turns());
+            heartbeats.addAll(broker.loopHeartbeats());
         }
-        watch = new LoopWatch(turns);
-        renewal = encryption.keepUp();
+        loopWatchdog = new EventLoopWatchdog(heartbeats);
+        certificateReloader = nodeTls.startReloader();
     }
 
     /**
@@ -64,32 +64,32 @@ public final class Node implements AutoCloseable {
      * @throws StartupException when something the operator can mend is in the way
      */
     public static Node start(BrokerConfig config, Path configFile, Consumer<Throwable> fatal) throws StartupException {
-        NodePlan plan = NodePlan.of(config);
-        Disk disk = ChosenDisk.open(plan.logDirs());
-        Directories directories = Directories.open(disk, plan, configFile);
-        NativeLibraries.prepare(directories.ids().keySet());
+        NodeTopology plan = NodeTopology.of(config);
+        Disk disk = DiskFactory.open(plan.logDirs());
+        NodeDirectories nodeDirectories = NodeDirectories.open(disk, plan, configFile);
+        NativeLibraries.prepare(nodeDirectories.ids().keySet());
         @Nullable ControllerNode controller = null;
-        @Nullable Encryption opened = null;
+        @Nullable NodeTls opened = null;
         try {
-            Quorum quorum = Quorum.of(disk, plan);
-            Encryption encryption = Encryption.open(config, plan, disk);
-            opened = encryption;
+            QuorumBootstrap quorum = QuorumBootstrap.of(disk, plan);
+            NodeTls nodeTls = NodeTls.open(config, plan, disk);
+            opened = nodeTls;
             if (plan.controller()) {
-                controller = ControllerRole.start(config, plan, quorum, directories, encryption, disk, fatal);
+                controller = ControllerRole.start(config, plan, quorum, nodeDirectories, nodeTls, disk, fatal);
             }
             @Nullable
             BrokerRole broker =
-                    plan.broker() ? new BrokerRole(config, plan, quorum, directories, encryption, disk, fatal) : null;
-            Voters voters = new Voters(shard -> quorum.connect(shard, config, plan, encryption));
-            Node node = new Node(plan, directories, encryption, voters, controller, broker);
+                    plan.broker() ? new BrokerRole(config, plan, quorum, nodeDirectories, nodeTls, disk, fatal) : null;
+            VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
+            Node node = new Node(plan, nodeDirectories, nodeTls, voters, controller, broker);
             try {
-                node.monitor(config);
+                node.startMonitoring(config);
             } catch (StartupException e) {
-                node.watch.close();
-                node.renewal.interrupt();
+                node.loopWatchdog.close();
+                node.certificateReloader.interrupt();
                 throw e;
             }
-            node.hostTools(config, disk);
+            node.startTools(config, disk);
             return node;
         } catch (StartupException | RuntimeException e) {
             if (controller != null) {
@@ -98,26 +98,26 @@ public final class Node implements AutoCloseable {
             if (opened != null) {
                 opened.close();
             }
-            directories.close();
+            nodeDirectories.close();
             throw e;
         }
     }
 
-    private void monitor(BrokerConfig config) throws StartupException {
-        monitoring = new Monitoring(
+    private void startMonitoring(BrokerConfig config) throws StartupException {
+        monitoring = new MonitoringServer(
                 config,
-                new NodeMetrics(plan, directories.clusterId(), watch, broker, controller, encryption),
+                new NodeMetrics(plan, nodeDirectories.clusterId(), loopWatchdog, broker, controller, nodeTls),
                 new NodeHealth(
                         plan.nodeId(), broker == null ? null : broker.core(), controller == null ? null : voters));
     }
 
-    private void hostTools(BrokerConfig config, Disk disk) {
+    private void startTools(BrokerConfig config, Disk disk) {
 
         HostedTools tools = new HostedTools(disk);
-        ConsolePort.open(config, plan, broker, controller, tools, disk)
+        WebConsoleServer.open(config, plan, broker, controller, tools, disk)
                 .ifPresent(console -> stopTools.add(console::close));
         if (broker != null && config.get(OperationKeys.BALANCE)) {
-            stopTools.add(Balancing.start(config, plan.nodeId(), broker, tools));
+            stopTools.add(ContinuousBalancerRunner.start(config, plan.nodeId(), broker, tools));
         }
     }
 
@@ -150,14 +150,14 @@ public final class Node implements AutoCloseable {
      */
     @Override
     public void close() {
-        watch.close();
-        renewal.interrupt();
+        loopWatchdog.close();
+        certificateReloader.interrupt();
         stopTools.forEach(Runnable::run);
         if (monitoring != null) {
             monitoring.stopBeans();
         }
         if (broker != null) {
-            broker.handOver();
+            broker.controlledShutdown();
         }
         // The broker needs no controller any more, and its logs no time that this one takes.
         CompletableFuture<Void> controllerClosed = controller == null
@@ -173,8 +173,8 @@ public final class Node implements AutoCloseable {
             monitoring.close();
         }
         voters.close();
-        encryption.close();
-        directories.close();
+        nodeTls.close();
+        nodeDirectories.close();
         LOG.info("Node {} is shut down.", plan.nodeId());
     }
 }

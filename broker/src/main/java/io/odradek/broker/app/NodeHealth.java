@@ -1,9 +1,9 @@
 package io.odradek.broker.app;
 
-import io.odradek.broker.health.Probe;
+import io.odradek.broker.health.HealthCheck;
 import io.odradek.broker.health.QuorumHealth;
 import io.odradek.broker.health.ReplicaHealth;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.config.TopicKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeHealth {
     private final int nodeId;
     private final @Nullable BrokerCore broker;
-    private final @Nullable Voters voters;
+    private final @Nullable VoterStatusClient voters;
 
     /** Once is enough: a probe that failed whenever a replica lags would take working brokers from their clients. */
     private volatile boolean caughtUp;
@@ -21,49 +21,49 @@ final class NodeHealth {
     /**
      * @param voters null on a node that is no controller
      */
-    NodeHealth(int nodeId, @Nullable BrokerCore broker, @Nullable Voters voters) {
+    NodeHealth(int nodeId, @Nullable BrokerCore broker, @Nullable VoterStatusClient voters) {
         this.nodeId = nodeId;
         this.broker = broker;
         this.voters = voters;
     }
 
     /** Reasons in sentences; none where the answer is yes. */
-    List<String> against(Probe probe) {
-        return switch (probe) {
-            case LIVE -> againstLive();
-            case READY -> againstReady();
-            case CAUGHT_UP -> againstCaughtUp();
-            case SAFE_TO_STOP -> againstStop();
+    List<String> failures(HealthCheck check) {
+        return switch (check) {
+            case LIVE -> livenessFailures();
+            case READY -> readinessFailures();
+            case CAUGHT_UP -> catchUpFailures();
+            case SAFE_TO_STOP -> safeToStopFailures();
         };
     }
 
-    private List<String> againstLive() {
-        return broker == null ? List.of() : broker.health().status().againstLive();
+    private List<String> livenessFailures() {
+        return broker == null ? List.of() : broker.health().status().livenessProblems();
     }
 
-    private List<String> againstReady() {
+    private List<String> readinessFailures() {
         if (broker == null) {
             return List.of();
         }
         return broker.isInService()
-                ? broker.health().status().againstReady()
-                : List.of(replicas(broker).whyOutOfService(broker.incarnationId()));
+                ? broker.health().status().readinessProblems()
+                : List.of(replicas(broker).outOfServiceReason(broker.incarnationId()));
     }
 
-    private List<String> againstCaughtUp() {
-        List<String> reasons = new ArrayList<>(againstReady());
+    private List<String> catchUpFailures() {
+        List<String> reasons = new ArrayList<>(readinessFailures());
         if (caughtUp || !reasons.isEmpty()) {
             return reasons;
         }
         if (broker != null) {
-            reasons.addAll(replicas(broker).againstCaughtUp());
+            reasons.addAll(replicas(broker).catchUpProblems());
         }
         if (voters != null) {
-            var quorum = new QuorumHealth(voters.ask(), nodeId);
+            var quorum = new QuorumHealth(voters.describeVoters(), nodeId);
             reasons.addAll(
                     quorum.voters().isEmpty()
                             ? List.of("No controller is active: start a majority of them.")
-                            : quorum.againstCaughtUp());
+                            : quorum.catchUpProblems());
         }
         if (reasons.isEmpty()) {
             caughtUp = true;
@@ -71,19 +71,19 @@ final class NodeHealth {
         return reasons;
     }
 
-    private List<String> againstStop() {
-        if (!againstLive().isEmpty()) {
+    private List<String> safeToStopFailures() {
+        if (!livenessFailures().isEmpty()) {
             // No partition can commit on a hung disk, so waiting protects nothing.
             return List.of();
         }
         List<String> reasons = new ArrayList<>();
         if (voters != null) {
-            reasons.addAll(new QuorumHealth(voters.ask(), nodeId).againstStop());
+            reasons.addAll(new QuorumHealth(voters.describeVoters(), nodeId).stopProblems());
         }
         if (broker != null) {
-            ReplicaHealth here = replicas(broker);
-            ReplicaService replicas = broker.replicas();
-            reasons.addAll(here.againstStop(topic -> replicas.topicConfig(here.image(), topic, TopicKeys.MIN_INSYNC)));
+            ReplicaHealth local = replicas(broker);
+            ReplicaManager replicas = broker.replicas();
+            reasons.addAll(local.stopProblems(topic -> replicas.topicConfig(local.image(), topic, TopicKeys.MIN_INSYNC)));
         }
         return reasons;
     }

@@ -2,8 +2,8 @@ package io.odradek.broker.app;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.odradek.broker.config.NodePlan;
-import io.odradek.broker.jmx.KafkaBeans;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.jmx.KafkaMBeanRegistry;
 import io.odradek.broker.metrics.BrokerMetrics;
 import io.odradek.broker.metrics.CertificateMetrics;
 import io.odradek.broker.metrics.ClientMetrics;
@@ -14,13 +14,13 @@ import io.odradek.broker.metrics.GrayFailureMetrics;
 import io.odradek.broker.metrics.GroupMetrics;
 import io.odradek.broker.metrics.IdentityMetrics;
 import io.odradek.broker.metrics.IntegrityMetrics;
-import io.odradek.broker.metrics.LogSizes;
-import io.odradek.broker.metrics.LogUpkeepMetrics;
+import io.odradek.broker.metrics.LogSizeMetrics;
+import io.odradek.broker.metrics.LogMaintenanceMetrics;
 import io.odradek.broker.metrics.LoginMetrics;
 import io.odradek.broker.metrics.MetadataMetrics;
 import io.odradek.broker.metrics.PartitionMetrics;
 import io.odradek.broker.metrics.ProcessMetrics;
-import io.odradek.broker.metrics.QueueMetrics;
+import io.odradek.broker.metrics.ShareGroupMetrics;
 import io.odradek.broker.metrics.QuorumMetrics;
 import io.odradek.broker.metrics.QuotaMetrics;
 import io.odradek.broker.metrics.ReplicaMetrics;
@@ -28,8 +28,8 @@ import io.odradek.broker.metrics.ReplicationMetrics;
 import io.odradek.broker.metrics.RequestDetailMetrics;
 import io.odradek.broker.metrics.RequestMetrics;
 import io.odradek.broker.metrics.TopicMetrics;
-import io.odradek.broker.net.LoopWatch;
-import io.odradek.broker.security.LoginAudit;
+import io.odradek.broker.net.EventLoopWatchdog;
+import io.odradek.broker.security.LoginAuditLog;
 import io.odradek.controller.ControllerNode;
 import io.odradek.controller.image.config.Listener;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -40,63 +40,63 @@ import org.jspecify.annotations.Nullable;
 
 /** All that a node's roles show to who watches them. Thread-safe. */
 final class NodeMetrics {
-    private final NodePlan plan;
+    private final NodeTopology plan;
     private final String clusterId;
-    private final LoopWatch watch;
+    private final EventLoopWatchdog loopWatchdog;
     private final @Nullable BrokerRole broker;
     private final @Nullable ControllerNode controller;
-    private final Encryption encryption;
+    private final NodeTls nodeTls;
 
     NodeMetrics(
-            NodePlan plan,
+            NodeTopology plan,
             String clusterId,
-            LoopWatch watch,
+            EventLoopWatchdog loopWatchdog,
             @Nullable BrokerRole broker,
             @Nullable ControllerNode controller,
-            Encryption encryption) {
-        this.encryption = encryption;
+            NodeTls nodeTls) {
+        this.nodeTls = nodeTls;
         this.plan = plan;
         this.clusterId = clusterId;
-        this.watch = watch;
+        this.loopWatchdog = loopWatchdog;
         this.broker = broker;
         this.controller = controller;
     }
 
     /** For {@code /metrics}. */
-    PrometheusMeterRegistry scraped() {
+    PrometheusMeterRegistry prometheusRegistry() {
         PrometheusMeterRegistry registry = common(false);
         ProcessMetrics.bindTo(registry);
-        watch.bindTo(registry);
-        show(registry, new GcMetrics(), new CertificateMetrics(encryption::expiries));
+        loopWatchdog.bindTo(registry);
+        register(registry, new GcMetrics(), new CertificateMetrics(nodeTls::certificateExpiries));
         if (broker != null) {
             BrokerCore core = broker.core();
-            show(
+            register(
                     registry,
-                    new RequestMetrics(broker.netMetrics().times()),
-                    new LogSizes(core.replicas()),
+                    new RequestMetrics(broker.networkMetrics().times()),
+                    new LogSizeMetrics(core.replicas()),
                     new GroupMetrics(core.groups(), core.view(), core.replicas()),
                     new IntegrityMetrics(core.replicas().integrityStats()),
                     new GrayFailureMetrics(core.health()),
                     new QuotaMetrics(broker.quotas().throttled()),
-                    new QueueMetrics(core.queues().figures()),
-                    new ClientMetrics(core.clientReports()));
+                    new ShareGroupMetrics(core.sharePartitions().stats()),
+                    new ClientMetrics(core.clientTelemetryStore()));
         }
         return registry;
     }
 
     /** For MBeans, which are renewed whether somebody looks or not: nothing that asks other brokers. */
-    PrometheusMeterRegistry forBeans() {
+    PrometheusMeterRegistry beanRegistry() {
         PrometheusMeterRegistry registry = common(true);
-        show(registry, new IdentityMetrics(plan, clusterId));
+        register(registry, new IdentityMetrics(plan, clusterId));
         if (broker != null) {
             BrokerCore core = broker.core();
-            show(
+            register(
                     registry,
-                    new RequestDetailMetrics(broker.netMetrics().timesWithFetchers()),
-                    new ReplicaMetrics(core.replicas(), core.view(), KafkaBeans.OF_A_KIND_MAX),
-                    new LogUpkeepMetrics(core.replicas()),
+                    new RequestDetailMetrics(broker.networkMetrics().timesWithFetchers()),
+                    new ReplicaMetrics(core.replicas(), core.view(), KafkaMBeanRegistry.MAX_MBEANS_PER_KIND),
+                    new LogMaintenanceMetrics(core.replicas()),
                     new FetchSessionMetrics(core.fetchSessions()),
-                    new CoordinatorMetrics(core.groups(), core.groupEvents(), core.transactions()));
+                    new CoordinatorMetrics(core.groups(), core.groupEventCounters(), core.transactions()));
         }
         return registry;
     }
@@ -105,29 +105,29 @@ final class NodeMetrics {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         if (broker != null) {
             BrokerCore core = broker.core();
-            broker.netMetrics().bindTo(registry);
+            broker.networkMetrics().bindTo(registry);
             new MetadataMetrics(core.view()).bindTo(registry);
             new ReplicationMetrics(core.replicas()).bindTo(registry);
-            show(
+            register(
                     registry,
                     new PartitionMetrics(plan.nodeId(), core.view(), core.replicas()),
-                    broker.isrChanges(),
+                    broker.isrChangeMetrics(),
                     new TopicMetrics(core.replicas(), forBeans),
-                    new BrokerMetrics(core::isInService, broker.servingTurns()),
+                    new BrokerMetrics(core::isInService, broker.networkLoopHeartbeats()),
                     broker.diskMetrics());
         }
         List<String> listeners = Stream.concat(plan.listeners().stream(), plan.controllerListener().stream())
                 .map(Listener::name)
                 .distinct()
                 .toList();
-        show(registry, new LoginMetrics(LoginAudit.NODE, listeners, forBeans));
+        register(registry, new LoginMetrics(LoginAuditLog.NODE, listeners, forBeans));
         if (controller != null) {
-            show(registry, new QuorumMetrics(() -> state(controller), forBeans));
+            register(registry, new QuorumMetrics(() -> state(controller), forBeans));
         }
         return registry;
     }
 
-    private static void show(PrometheusMeterRegistry registry, MultiCollector... collectors) {
+    private static void register(PrometheusMeterRegistry registry, MultiCollector... collectors) {
         List.of(collectors).forEach(registry.getPrometheusRegistry()::register);
     }
 

@@ -1,14 +1,14 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodePlan;
-import io.odradek.broker.config.SaslPlan;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.config.SaslConfigurer;
 import io.odradek.broker.config.SaslRuntime;
-import io.odradek.broker.security.BlockingSteps;
+import io.odradek.broker.security.BlockingAuthExecutor;
 import io.odradek.broker.security.LoginSettings;
 import io.odradek.broker.security.SaslLogin;
 import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.security.TokenLogins;
+import io.odradek.broker.security.DelegationTokenCredentials;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.log.io.Disk;
@@ -24,28 +24,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the server mechanisms and client logins of any listener, and owns their threads, which start on first use. The methods
- * are those of {@link SaslPlan}: they may block, so they are for the node's start.
+ * are those of {@link SaslConfigurer}: they may block, so they are for the node's start.
  */
 final class SaslFactory implements AutoCloseable {
     private static final int THREADS = 4;
     private static final int QUEUED_MAX = 1024;
     private static final long STEP_TIMEOUT_MS = 10_000;
 
-    private final ThreadPoolExecutor accepting = pool("odradek-sasl-server-");
-    private final ThreadPoolExecutor connecting = pool("odradek-sasl-client-");
+    private final ThreadPoolExecutor serverPool = pool("odradek-sasl-server-");
+    private final ThreadPoolExecutor clientPool = pool("odradek-sasl-client-");
     private final List<Thread> refreshers = new CopyOnWriteArrayList<>();
-    private final SaslPlan sasl;
+    private final SaslConfigurer sasl;
 
     /** @param random thread-safe */
-    SaslFactory(BrokerConfig config, NodePlan plan, RandomGenerator random, Disk disk) {
-        sasl = new SaslPlan(
+    SaslFactory(BrokerConfig config, NodeTopology plan, RandomGenerator random, Disk disk) {
+        sasl = new SaslConfigurer(
                 config,
                 plan,
                 new SaslRuntime(
                         random,
                         disk,
-                        new BlockingSteps(accepting, STEP_TIMEOUT_MS),
-                        new BlockingSteps(connecting, STEP_TIMEOUT_MS),
+                        new BlockingAuthExecutor(serverPool, STEP_TIMEOUT_MS),
+                        new BlockingAuthExecutor(clientPool, STEP_TIMEOUT_MS),
                         (name, loop) ->
                                 refreshers.add(Thread.ofVirtual().name(name).start(loop))));
     }
@@ -62,12 +62,12 @@ final class SaslFactory implements AutoCloseable {
         return pool;
     }
 
-    LoginSettings settings(String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, TokenLogins tokens) {
+    LoginSettings settings(String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, DelegationTokenCredentials tokens) {
         return sasl.settings(listener, credentials, tokens);
     }
 
     List<SaslMechanism> mechanisms(
-            String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, TokenLogins tokens) {
+            String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, DelegationTokenCredentials tokens) {
         return sasl.mechanisms(listener, credentials, tokens);
     }
 
@@ -96,7 +96,7 @@ final class SaslFactory implements AutoCloseable {
     @Override
     public void close() {
         refreshers.forEach(Thread::interrupt);
-        accepting.shutdownNow();
-        connecting.shutdownNow();
+        serverPool.shutdownNow();
+        clientPool.shutdownNow();
     }
 }

@@ -4,7 +4,7 @@ import io.odradek.controller.image.config.BrokerKeys;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ConfigKey.Trait;
-import io.odradek.controller.image.config.ForeignKeys;
+import io.odradek.controller.image.config.UnknownConfigKeys;
 import io.odradek.controller.image.config.NodeKeys;
 import io.odradek.controller.image.config.PluginKeys;
 import io.odradek.controller.image.config.SecurityKeyRules;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a {@code server.properties}, each key parsed and checked. Immutable. What follows
- * from several keys together is told by {@link NodePlan}.
+ * from several keys together is told by {@link NodeTopology}.
  */
 public final class BrokerConfig {
     private final Map<String, String> originals;
     private final Map<String, String> given;
     private final Map<String, Object> values;
-    private final ListenerKeys ofListeners;
-    private final Set<String> foreign;
+    private final ListenerPrefixedConfigs listenerKeys;
+    private final Set<String> unknownKeys;
     private final List<String> warnings;
     private final @Nullable Plugins plugins;
 
@@ -38,16 +38,16 @@ public final class BrokerConfig {
             Map<String, String> originals,
             Map<String, String> given,
             Map<String, Object> values,
-            ListenerKeys ofListeners,
-            Set<String> foreign,
+            ListenerPrefixedConfigs listenerKeys,
+            Set<String> unknownKeys,
             List<String> warnings,
             @Nullable Plugins plugins) {
         this.originals = Map.copyOf(originals);
         this.plugins = plugins;
-        this.ofListeners = ofListeners;
+        this.listenerKeys = listenerKeys;
         this.given = Collections.unmodifiableMap(given);
         this.values = values;
-        this.foreign = Set.copyOf(foreign);
+        this.unknownKeys = Set.copyOf(unknownKeys);
         this.warnings = List.copyOf(warnings);
     }
 
@@ -58,55 +58,55 @@ public final class BrokerConfig {
      */
     public static BrokerConfig of(Map<String, String> properties) {
         Map<String, Object> values = new HashMap<>();
-        Set<String> foreign = new TreeSet<>();
-        Set<String> idle = new TreeSet<>();
+        Set<String> unknownKeys = new TreeSet<>();
+        Set<String> ignoredKeys = new TreeSet<>();
         List<String> warnings = new ArrayList<>();
         Map<String, String> given = new TreeMap<>();
         for (Map.Entry<String, String> entry : new TreeMap<>(properties).entrySet()) {
             String name = entry.getKey();
             @Nullable ConfigKey<?> key = BrokerKeys.find(name);
-            boolean implemented = key != null || ListenerKeys.isOne(name) || PluginKeys.isOfListener(name);
+            boolean implemented = key != null || ListenerPrefixedConfigs.isListenerKey(name) || PluginKeys.isOfListener(name);
             Optional<String> securityKey = SecurityKeyRules.baseOf(name);
             if (securityKey.isPresent()) {
                 SecurityKeyRules.check(name, securityKey.get(), implemented, properties);
             } else if (!implemented) {
-                foreign.add(name);
+                unknownKeys.add(name);
             }
             if (key == null) {
                 if (SecurityKeyRules.isUnreadJaas(name)) {
                     warnings.add(
                             "%s has no mechanism prefix. As in Apache Kafka, a node reads only listener.name.LISTENER.MECHANISM.sasl.jaas.config and the JAAS file."
-                                    .formatted(ConfigKey.shown(name)));
+                                    .formatted(ConfigKey.displayValue(name)));
                 }
                 continue;
             }
-            Optional<String> flaw = key.flaw(entry.getValue());
-            if (flaw.isPresent()) {
-                if (key.is(Trait.VITAL)) {
-                    throw new ConfigException(flaw.get());
+            Optional<String> problem = key.validationError(entry.getValue());
+            if (problem.isPresent()) {
+                if (key.is(Trait.CRITICAL)) {
+                    throw new ConfigException(problem.get());
                 }
-                warnings.add(flaw.get() + " " + defaultInstead(key));
+                warnings.add(problem.get() + " " + describeFallback(key));
                 continue;
             }
-            given.put(name, key.normal(entry.getValue()));
+            given.put(name, key.normalize(entry.getValue()));
             values.put(name, key.parse(entry.getValue()));
             if (key.is(Trait.WITHOUT_EFFECT)) {
-                idle.add(name);
+                ignoredKeys.add(name);
             }
         }
         boolean hasPlugins = !PluginKeys.named(properties).isEmpty();
-        idle.addAll(foreign);
-        if (!idle.isEmpty()) {
-            warnings.add(ForeignKeys.warning(idle)
+        ignoredKeys.addAll(unknownKeys);
+        if (!ignoredKeys.isEmpty()) {
+            warnings.add(UnknownConfigKeys.warning(ignoredKeys)
                     + (hasPlugins ? " They are passed to the plug-ins, which may use them." : ""));
         }
         @Nullable Plugins plugins = hasPlugins ? null : Plugins.NONE;
-        return new BrokerConfig(properties, given, values, new ListenerKeys(properties), foreign, warnings, plugins);
+        return new BrokerConfig(properties, given, values, new ListenerPrefixedConfigs(properties), unknownKeys, warnings, plugins);
     }
 
     /** The same configuration, with the host of the plug-ins that it names. */
     public BrokerConfig withPlugins(Plugins host) {
-        return new BrokerConfig(originals, given, values, ofListeners, foreign, warnings, host);
+        return new BrokerConfig(originals, given, values, listenerKeys, unknownKeys, warnings, host);
     }
 
     /**
@@ -127,7 +127,7 @@ public final class BrokerConfig {
         return originals;
     }
 
-    private static String defaultInstead(ConfigKey<?> key) {
+    private static String describeFallback(ConfigKey<?> key) {
         return key.defaultText() == null ? "It counts as not set." : "Its default serves, " + key.defaultText() + ".";
     }
 
@@ -157,24 +157,24 @@ public final class BrokerConfig {
 
     /** What {@code listener.name.LISTENER.KEY} says, which may be secret. */
     Optional<String> ofListener(String listener, String key) {
-        return ofListeners.find(listener, key);
+        return listenerKeys.find(listener, key);
     }
 
     /** What holds for one listener: its own value, or that for all. */
     <T> T ofListener(String listener, ConfigKey<T> key) {
         return ofListener(listener, key.name())
-                .map(text -> key.named(ListenerKeys.name(listener, key.name())).parse(text))
+                .map(text -> key.named(ListenerPrefixedConfigs.name(listener, key.name())).parse(text))
                 .orElseGet(() -> get(key));
     }
 
     /** Keys that were given, but are not declared. */
-    Set<String> foreign() {
-        return foreign;
+    Set<String> unknownKeys() {
+        return unknownKeys;
     }
 
     /** Sentences about what was read but changes nothing, or not what it seems to. */
     public List<String> warnings() {
-        return Stream.concat(warnings.stream(), PathMarks.warnings(this).stream())
+        return Stream.concat(warnings.stream(), LogDirPathWarnings.warnings(this).stream())
                 .toList();
     }
 

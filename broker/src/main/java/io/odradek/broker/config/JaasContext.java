@@ -1,6 +1,6 @@
 package io.odradek.broker.config;
 
-import io.odradek.broker.security.JaasLine;
+import io.odradek.broker.security.JaasEntry;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.SaslKeys;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source where they are or should be written, for messages
  */
-record JaasContext(String source, List<JaasLine> modules) {
+record JaasContext(String source, List<JaasEntry> modules) {
     static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
     static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule";
     static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
@@ -50,9 +50,9 @@ record JaasContext(String source, List<JaasLine> modules) {
                 context.source, context.modules.stream().map(context::checked).toList());
     }
 
-    private static JaasLine parse(String key, String text) {
+    private static JaasEntry parse(String key, String text) {
         try {
-            return JaasLine.parse(text);
+            return JaasEntry.parse(text);
         } catch (IllegalArgumentException e) {
             throw new ConfigException("%s cannot be read: %s.".formatted(key, e.getMessage()));
         }
@@ -69,7 +69,7 @@ record JaasContext(String source, List<JaasLine> modules) {
                 .or(() -> Optional.ofNullable(sections.getAppConfigurationEntry("\uFEFF" + name)))
                 .map(entries -> new JaasContext(
                         "the section %s of %s".formatted(name, file),
-                        Arrays.stream(entries).map(JaasLine::of).toList()));
+                        Arrays.stream(entries).map(JaasEntry::of).toList()));
     }
 
     private static Configuration load(String file) {
@@ -84,21 +84,21 @@ record JaasContext(String source, List<JaasLine> modules) {
     }
 
     /** The module under its full name; earlier releases also accepted the name without its package. */
-    private JaasLine checked(JaasLine line) {
+    private JaasEntry checked(JaasEntry line) {
         String module = BUILT_IN.stream()
                 .filter(name -> name.equals(line.module())
                         || name.substring(name.lastIndexOf('.') + 1).equals(line.module()))
                 .findFirst()
                 .orElseThrow(() -> new ConfigException(
                         "The login module %s in %s is not supported: use one of %s. To check credentials with your own code, set sasl.server.callback.handler.class."
-                                .formatted(ConfigKey.shown(line.module()), source, String.join(", ", BUILT_IN))));
+                                .formatted(ConfigKey.displayValue(line.module()), source, String.join(", ", BUILT_IN))));
         Optional<List<String>> allowed = systemList(ALLOWED);
         if (allowed.map(names -> !names.contains(module))
                 .orElseGet(() -> systemList(DISALLOWED).orElse(List.of()).contains(module))) {
             throw new ConfigException("The login module %s in %s is not allowed: change the system property %s."
                     .formatted(module, source, allowed.isPresent() ? ALLOWED : DISALLOWED));
         }
-        return new JaasLine(module, line.flag(), line.options());
+        return new JaasEntry(module, line.flag(), line.options());
     }
 
     /** A comma-separated system property; empty if it is not set. */
@@ -108,7 +108,7 @@ record JaasContext(String source, List<JaasLine> modules) {
                         Arrays.stream(text.split(",", -1)).map(String::strip).toList());
     }
 
-    List<JaasLine> named(String module) {
+    List<JaasEntry> named(String module) {
         return modules.stream().filter(line -> line.module().equals(module)).toList();
     }
 
@@ -120,6 +120,6 @@ record JaasContext(String source, List<JaasLine> modules) {
     }
 
     List<AppConfigurationEntry> entries() {
-        return modules.stream().map(JaasLine::toEntry).toList();
+        return modules.stream().map(JaasEntry::toEntry).toList();
     }
 }

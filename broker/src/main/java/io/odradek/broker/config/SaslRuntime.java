@@ -1,6 +1,6 @@
 package io.odradek.broker.config;
 
-import io.odradek.broker.security.BlockingSteps;
+import io.odradek.broker.security.BlockingAuthExecutor;
 import io.odradek.log.io.Disk;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -16,6 +16,6 @@ import java.util.random.RandomGenerator;
 public record SaslRuntime(
         RandomGenerator random,
         Disk disk,
-        BlockingSteps accepting,
-        BlockingSteps connecting,
+        BlockingAuthExecutor accepting,
+        BlockingAuthExecutor connecting,
         BiConsumer<String, Runnable> background) {}

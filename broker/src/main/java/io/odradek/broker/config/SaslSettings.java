@@ -13,14 +13,14 @@ record SaslSettings(BrokerConfig config, String listener, String mechanism) {
     /** Empty if it is not set. */
     <T> Optional<T> find(ConfigKey<T> key) {
         return text(name(key.name()))
-                .or(() -> text(ListenerKeys.name(listener, key.name())))
+                .or(() -> text(ListenerPrefixedConfigs.name(listener, key.name())))
                 .map(key::parse)
                 .or(() -> config.isSet(key) ? config.find(key) : Optional.empty());
     }
 
     /** The full name of {@code key} for this listener and mechanism. */
     String name(String key) {
-        return ListenerKeys.name(listener, mechanism + "." + key);
+        return ListenerPrefixedConfigs.name(listener, mechanism + "." + key);
     }
 
     /** The value of the key with this full name, in any letter case; the exact spelling wins. */

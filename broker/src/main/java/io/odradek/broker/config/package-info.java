@@ -1,7 +1,7 @@
 /**
  * Server configuration: the values of a {@code server.properties} ({@link
  * io.odradek.broker.config.BrokerConfig}), and what several keys say together ({@link
- * io.odradek.broker.config.NodePlan}). The keys are declared in {@code controller.image.config},
+ * io.odradek.broker.config.NodeTopology}). The keys are declared in {@code controller.image.config},
  * the configs of topics are there, too. Nothing here acts on a value.
  */
 @NullMarked

@@ -13,7 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.odradek.broker.security.SaslLogin;
-import io.odradek.broker.tls.ControlTls;
+import io.odradek.broker.tls.ControllerTls;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,16 +25,16 @@ public final class ControllerConnector implements InternalProtocolNegotiator.Pro
     private static final int SASL_MESSAGE_BYTES_MAX = 512 << 10;
     private static final int DEFAULT_PORT = 9093;
 
-    private final @Nullable ControlTls tls;
+    private final @Nullable ControllerTls tls;
     private final @Nullable SaslLogin login;
 
-    private ControllerConnector(@Nullable ControlTls tls, @Nullable SaslLogin login) {
+    private ControllerConnector(@Nullable ControllerTls tls, @Nullable SaslLogin login) {
         this.tls = tls;
         this.login = login;
     }
 
     /** At least one of the two is not null. */
-    public static ChannelCredentials credentials(@Nullable ControlTls tls, @Nullable SaslLogin login) {
+    public static ChannelCredentials credentials(@Nullable ControllerTls tls, @Nullable SaslLogin login) {
         return InternalNettyChannelCredentials.create(new InternalProtocolNegotiator.ClientFactory() {
             @Override
             public InternalProtocolNegotiator.ProtocolNegotiator newNegotiator() {
@@ -56,7 +56,7 @@ public final class ControllerConnector implements InternalProtocolNegotiator.Pro
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
         String host = grpc.getAuthority().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
-        return Handover.to(grpc, HANDSHAKE_TIMEOUT_MS, channel -> handlers(channel, host));
+        return GrpcHandshakeGate.to(grpc, HANDSHAKE_TIMEOUT_MS, channel -> handlers(channel, host));
     }
 
     private List<ChannelHandler> handlers(Channel channel, String host) {
@@ -94,7 +94,7 @@ public final class ControllerConnector implements InternalProtocolNegotiator.Pro
                         .withCause(done.cause())
                         .asRuntimeException());
             } else if (isLastStep) {
-                context.fireUserEventTriggered(new Handover.Ready(Attributes.EMPTY));
+                context.fireUserEventTriggered(new GrpcHandshakeGate.Ready(Attributes.EMPTY));
             }
         }
     }

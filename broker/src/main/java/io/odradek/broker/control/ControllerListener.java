@@ -9,7 +9,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OptionalSslHandler;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.tls.ControlTls;
+import io.odradek.broker.tls.ControllerTls;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record ControllerListener(
         String name,
-        @Nullable ControlTls tls,
+        @Nullable ControllerTls tls,
         @Nullable Sasl sasl,
         @Nullable PrincipalBuilderPlugin principalBuilder,
-        Admission admission,
-        ConnectionCaps caps)
+        ControllerAdmission admission,
+        ControllerConnectionLimits limits)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final long HANDSHAKE_TIMEOUT_MS = 30_000;
 
@@ -49,16 +49,16 @@ public record ControllerListener(
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-        return Handover.to(grpc, HANDSHAKE_TIMEOUT_MS, this::handlers);
+        return GrpcHandshakeGate.to(grpc, HANDSHAKE_TIMEOUT_MS, this::handlers);
     }
 
     private List<ChannelHandler> handlers(Channel channel) {
         InetAddress address = address(channel);
-        if (!caps.tryAdd(address)) {
+        if (!limits.tryAdd(address)) {
             var _ = channel.close();
             return List.of();
         }
-        var _ = channel.closeFuture().addListener(_ -> caps.remove(address));
+        var _ = channel.closeFuture().addListener(_ -> limits.remove(address));
         List<ChannelHandler> handlers = new ArrayList<>();
         if (tls != null) {
             if (tls.needsSignatureScan()) {

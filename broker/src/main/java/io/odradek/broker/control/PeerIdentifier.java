@@ -6,7 +6,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.odradek.broker.security.LoginAudit;
+import io.odradek.broker.security.LoginAuditLog;
 import io.odradek.broker.tls.TlsException;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
 import io.odradek.wire.runtime.ControlPeer;
@@ -55,7 +55,7 @@ final class PeerIdentifier extends ChannelInboundHandlerAdapter {
     private void tlsFailed(ChannelHandlerContext context, Throwable cause) {
         // A health check connects and closes.
         if (!(cause instanceof ClosedChannelException)) {
-            LoginAudit.NODE.failed(
+            LoginAuditLog.NODE.failed(
                     listener.name(),
                     "SSL",
                     "",
@@ -98,7 +98,7 @@ final class PeerIdentifier extends ChannelInboundHandlerAdapter {
     private void identified(ChannelHandlerContext context, PeerIdentity identity) {
         decided = true;
         ControlPeer peer = AdmittedPeer.watch(context.channel(), listener.admission(), identity);
-        context.fireUserEventTriggered(new Handover.Ready(
+        context.fireUserEventTriggered(new GrpcHandshakeGate.Ready(
                 Attributes.newBuilder().set(ControlPeer.KEY, peer).build()));
     }
 }

@@ -8,6 +8,6 @@ public sealed interface PeerIdentity {
      */
     record Authenticated(String principal, String host) implements PeerIdentity {}
 
-    /** @param why it has no principal, as a clause */
-    record Unknown(String why) implements PeerIdentity {}
+    /** @param reason it has no principal, as a clause */
+    record Unknown(String reason) implements PeerIdentity {}
 }

@@ -25,7 +25,7 @@ final class PeerSignatureFilter extends ChannelInboundHandlerAdapter {
             case WEAK -> {
                 bytes.release();
                 context.fireUserEventTriggered(
-                        new SslHandshakeCompletionEvent(new SSLHandshakeException(ClientSignatureScanner.REFUSAL)));
+                        new SslHandshakeCompletionEvent(new SSLHandshakeException(ClientSignatureScanner.REJECTION_REASON)));
                 var _ = context.close();
             }
         }

@@ -6,9 +6,9 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.CorruptedFrameException;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
-import io.odradek.broker.security.LoginAudit;
+import io.odradek.broker.security.LoginAuditLog;
 import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.security.SaslMechanism.Turn;
+import io.odradek.broker.security.SaslMechanism.SaslResult;
 import io.odradek.broker.tls.TlsException;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.wire.plugin.SaslIdentity;
@@ -27,8 +27,8 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
     private SaslMechanism.@Nullable Conversation conversation;
     private @Nullable String user;
     private @Nullable Future<?> expiry;
-    private boolean awaitsTurn;
-    private boolean refused;
+    private boolean awaitsStep;
+    private boolean rejected;
 
     /** The event of the first successful login. */
     record LoggedIn(String user, SaslIdentity identity) {}
@@ -40,7 +40,7 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (refused) {
+        if (rejected) {
             ReferenceCountUtil.release(message);
         } else if (message instanceof SaslFrame frame) {
             receive(context, frame);
@@ -48,7 +48,7 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(message);
         } else {
             ReferenceCountUtil.release(message);
-            refuse(context, "it sent data before it logged in");
+            reject(context, "it sent data before it logged in");
         }
     }
 
@@ -56,13 +56,13 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
         SaslMechanism.@Nullable Conversation current = conversation;
         if (frame.type() == SaslFrame.Type.BEGIN && current == null) {
             begin(context, frame.payload().toStringUtf8());
-        } else if (frame.type() == SaslFrame.Type.RESPONSE && current != null && !awaitsTurn) {
-            awaitsTurn = true;
+        } else if (frame.type() == SaslFrame.Type.RESPONSE && current != null && !awaitsStep) {
+            awaitsStep = true;
             var _ = current.nextAsync(frame.payload())
-                    .exceptionally(e -> new Turn.Refused(TlsException.reason(e)))
-                    .thenAcceptAsync(turn -> answer(context, current, turn), context.executor());
+                    .exceptionally(e -> new SaslResult.Rejected(TlsException.reason(e)))
+                    .thenAcceptAsync(step -> onStep(context, current, step), context.executor());
         } else {
-            refuse(context, "it sent a SASL message out of order");
+            reject(context, "it sent a SASL message out of order");
         }
     }
 
@@ -74,46 +74,46 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
                 return;
             }
         }
-        String why = "sasl.mechanism.controller.protocol is %s, but the controller listener enables %s"
+        String reason = "sasl.mechanism.controller.protocol is %s, but the controller listener enables %s"
                 .formatted(
-                        ConfigKey.shown(name),
+                        ConfigKey.displayValue(name),
                         settings.mechanisms().stream().map(SaslMechanism::name).toList());
-        refuse(context, why, why);
+        reject(context, reason, reason);
     }
 
-    private void answer(ChannelHandlerContext context, SaslMechanism.Conversation current, Turn turn) {
-        awaitsTurn = false;
-        if (refused || !context.channel().isActive()) {
+    private void onStep(ChannelHandlerContext context, SaslMechanism.Conversation current, SaslResult step) {
+        awaitsStep = false;
+        if (rejected || !context.channel().isActive()) {
             return;
         }
-        switch (turn) {
-            case Turn.Challenge(ByteString message) -> {
+        switch (step) {
+            case SaslResult.Challenge(ByteString message) -> {
                 // OAUTHBEARER reports a bad token in a challenge.
-                current.pendingRefusal()
+                current.pendingFailure()
                         .ifPresentOrElse(
-                                why -> refuse(context, why),
+                                reason -> reject(context, reason),
                                 () -> send(context, new SaslFrame(SaslFrame.Type.CHALLENGE, message)));
             }
-            case Turn.Accepted accepted -> accept(context, current, accepted);
-            case Turn.Refused(String why) -> refuse(context, why);
-            case Turn.Postponed(String why) -> refuse(context, why, "the controller cannot check the login yet");
+            case SaslResult.Accepted accepted -> accept(context, current, accepted);
+            case SaslResult.Rejected(String reason) -> reject(context, reason);
+            case SaslResult.Deferred(String reason) -> reject(context, reason, "the controller cannot check the login yet");
         }
     }
 
-    private void accept(ChannelHandlerContext context, SaslMechanism.Conversation current, Turn.Accepted accepted) {
+    private void accept(ChannelHandlerContext context, SaslMechanism.Conversation current, SaslResult.Accepted accepted) {
         if (user != null && !user.equals(accepted.user())) {
-            refuse(context, "it re-authenticated as another user");
+            reject(context, "it re-authenticated as another user");
             return;
         }
         boolean first = user == null;
         user = accepted.user();
         conversation = null;
         long lifetimeMs =
-                accepted.until() == Long.MAX_VALUE ? 0 : Math.max(1, accepted.until() - System.currentTimeMillis());
+                accepted.expiryMs() == Long.MAX_VALUE ? 0 : Math.max(1, accepted.expiryMs() - System.currentTimeMillis());
         cancelExpiry();
         if (lifetimeMs > 0) {
             expiry = context.executor()
-                    .schedule(() -> refuse(context, "its session expired"), lifetimeMs, TimeUnit.MILLISECONDS);
+                    .schedule(() -> reject(context, "its session expired"), lifetimeMs, TimeUnit.MILLISECONDS);
         }
         send(context, SaslFrame.accepted(lifetimeMs, accepted.message()));
         if (first) {
@@ -126,19 +126,19 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
         return mechanism == null ? "SASL" : mechanism.name();
     }
 
-    private void refuse(ChannelHandlerContext context, String why) {
-        refuse(context, why, mechanism == null ? why : mechanism.refusal());
+    private void reject(ChannelHandlerContext context, String reason) {
+        reject(context, reason, mechanism == null ? reason : mechanism.failureMessage());
     }
 
     /**
-     * @param why for the audit log
+     * @param reason for the audit log
      * @param toPeer must not tell an unknown user from a wrong password
      */
-    private void refuse(ChannelHandlerContext context, String why, String toPeer) {
-        if (refused) {
+    private void reject(ChannelHandlerContext context, String reason, String toPeer) {
+        if (rejected) {
             return;
         }
-        audit(context, why);
+        audit(context, reason);
         var _ = context.executor()
                 .schedule(
                         () -> {
@@ -149,14 +149,14 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
                         TimeUnit.MILLISECONDS);
     }
 
-    private void audit(ChannelHandlerContext context, String why) {
-        refused = true;
-        LoginAudit.NODE.failed(
+    private void audit(ChannelHandlerContext context, String reason) {
+        rejected = true;
+        LoginAuditLog.NODE.failed(
                 listener,
                 mechanismName(),
                 conversation == null ? Objects.requireNonNullElse(user, "") : conversation.claimedUser(),
                 ControllerListener.address(context.channel()).getHostAddress(),
-                why);
+                reason);
     }
 
     private static void send(ChannelHandlerContext context, SaslFrame frame) {

@@ -48,8 +48,8 @@ final class SaslFrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private CorruptedFrameException corrupt(String why) {
+    private CorruptedFrameException corrupt(String reason) {
         broken = true;
-        return new CorruptedFrameException(why);
+        return new CorruptedFrameException(reason);
     }
 }

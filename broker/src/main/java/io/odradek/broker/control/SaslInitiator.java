@@ -19,7 +19,7 @@ final class SaslInitiator extends ChannelInboundHandlerAdapter {
     private final SaslLogin login;
     private final String host;
     private SaslLogin.@Nullable Conversation conversation;
-    private @Nullable Future<?> renewal;
+    private @Nullable Future<?> reauthentication;
     private boolean awaitsStep;
     private boolean loggedIn;
 
@@ -35,9 +35,9 @@ final class SaslInitiator extends ChannelInboundHandlerAdapter {
     }
 
     private void begin(ChannelHandlerContext context) {
-        SaslLogin.Conversation begun = login.begin(host);
-        conversation = begun;
-        after(context, begun.firstAsync(), first -> {
+        SaslLogin.Conversation started = login.begin(host);
+        conversation = started;
+        after(context, started.firstAsync(), first -> {
             var _ = context.write(new SaslFrame(SaslFrame.Type.BEGIN, ByteString.copyFromUtf8(login.mechanism())));
             respond(context, first);
         });
@@ -70,11 +70,11 @@ final class SaslInitiator extends ChannelInboundHandlerAdapter {
     private void accepted(ChannelHandlerContext context, long lifetimeMs) {
         conversation = null;
         if (lifetimeMs > 0) {
-            renewal = context.executor().schedule(() -> begin(context), lifetimeMs / 3 * 2, TimeUnit.MILLISECONDS);
+            reauthentication = context.executor().schedule(() -> begin(context), lifetimeMs / 3 * 2, TimeUnit.MILLISECONDS);
         }
         if (!loggedIn) {
             loggedIn = true;
-            context.fireUserEventTriggered(new Handover.Ready(Attributes.EMPTY));
+            context.fireUserEventTriggered(new GrpcHandshakeGate.Ready(Attributes.EMPTY));
         }
     }
 
@@ -99,9 +99,9 @@ final class SaslInitiator extends ChannelInboundHandlerAdapter {
         var _ = context.writeAndFlush(new SaslFrame(SaslFrame.Type.RESPONSE, message));
     }
 
-    private void fail(ChannelHandlerContext context, String why) {
+    private void fail(ChannelHandlerContext context, String reason) {
         context.fireExceptionCaught(Status.UNAUTHENTICATED
-                .withDescription("the %s login at the controller listener failed: %s".formatted(login.mechanism(), why))
+                .withDescription("the %s login at the controller listener failed: %s".formatted(login.mechanism(), reason))
                 .asRuntimeException());
         var _ = context.close();
     }
@@ -117,8 +117,8 @@ final class SaslInitiator extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        if (renewal != null) {
-            renewal.cancel(false);
+        if (reauthentication != null) {
+            reauthentication.cancel(false);
         }
     }
 }

@@ -8,15 +8,15 @@ import java.util.function.IntPredicate;
 @SuppressWarnings("ByteBufferBackingArray") // What counts is the whole array behind it.
 public final class ConvertedRecords implements OutboundRecords {
     private final ByteBuffer records;
-    private final Conversions charged;
-    private boolean gone;
+    private final ConversionExecutor conversions;
+    private boolean released;
 
     /**
      * @param records in an array of their own, of which {@link #chargeOf} was charged
      */
-    public ConvertedRecords(ByteBuffer records, Conversions charged) {
+    public ConvertedRecords(ByteBuffer records, ConversionExecutor conversions) {
         this.records = records;
-        this.charged = charged;
+        this.conversions = conversions;
     }
 
     /** What holding {@code records} costs. */
@@ -37,16 +37,16 @@ public final class ConvertedRecords implements OutboundRecords {
 
     /** Not as a buffer: Netty would make a copy of it, which nobody counts. */
     @Override
-    public Object toMessage(IntPredicate room) {
-        gone = true;
-        return new HeapRegion(records, () -> charged.release(chargeOf(records)));
+    public Object toMessage(IntPredicate reserveCopy) {
+        released = true;
+        return new HeapFileRegion(records, () -> conversions.release(chargeOf(records)));
     }
 
     @Override
     public void drop() {
-        if (!gone) {
-            gone = true;
-            charged.release(chargeOf(records));
+        if (!released) {
+            released = true;
+            conversions.release(chargeOf(records));
         }
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.coordinator.group.shared.GroupMemory;
-import io.odradek.broker.coordinator.runtime.RuntimeSettings;
+import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -34,8 +34,8 @@ public record CoordinatorBudgets(
     }
 
     /** The same settings with a load buffer that fits the heap. */
-    public RuntimeSettings fit(RuntimeSettings settings) {
-        return new RuntimeSettings(
+    public CoordinatorRuntimeSettings fit(CoordinatorRuntimeSettings settings) {
+        return new CoordinatorRuntimeSettings(
                 Math.min(settings.loadBytes(), loadBytesMax), settings.replyTimeoutMs(), settings.compression());
     }
 }

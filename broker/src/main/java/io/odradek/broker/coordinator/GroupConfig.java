@@ -2,13 +2,13 @@ package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
-import io.odradek.broker.coordinator.group.shared.GroupNumber;
+import io.odradek.broker.coordinator.group.shared.BoundedGroupConfig;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.runtime.RuntimeSettings;
+import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.GroupKeys;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.Compression;
 import java.util.Locale;
@@ -25,7 +25,7 @@ public final class GroupConfig {
      * @throws ConfigException when keys contradict each other
      */
     public static GroupSettings settings(BrokerConfig config, TopicConfigs dynamic) {
-        atMost(config, GroupKeys.MIN_SESSION_MS, GroupKeys.MAX_SESSION_MS);
+        requireAtMost(config, GroupKeys.MIN_SESSION_MS, GroupKeys.MAX_SESSION_MS);
         return new GroupSettings(
                 new GroupSettings.Classic(
                         config.get(GroupKeys.MIN_SESSION_MS),
@@ -33,39 +33,39 @@ public final class GroupConfig {
                         config.get(GroupKeys.INITIAL_DELAY_MS),
                         config.get(GroupKeys.MAX_SIZE)),
                 new GroupSettings.Consumer(
-                        time(config, GroupOwnKeys.SESSION_MS, GroupKeys.CONSUMER_SESSION_MS),
-                        time(config, GroupOwnKeys.HEARTBEAT_MS, GroupKeys.CONSUMER_HEARTBEAT_MS),
+                        boundedConfig(config, PerGroupKeys.SESSION_MS, GroupKeys.CONSUMER_SESSION_MS),
+                        boundedConfig(config, PerGroupKeys.HEARTBEAT_MS, GroupKeys.CONSUMER_HEARTBEAT_MS),
                         config.get(GroupKeys.CONSUMER_MAX_SIZE),
                         config.get(GroupKeys.CONSUMER_ASSIGNORS),
                         GroupSettings.Migration.valueOf(
                                 config.get(GroupKeys.CONSUMER_MIGRATION).toUpperCase(Locale.ROOT)),
                         config.get(GroupKeys.CONSUMER_REGEX_REFRESH_MS),
-                        new AssignmentInterval(GroupOwnKeys.ASSIGNMENT_MS, dynamic)),
+                        new AssignmentInterval(PerGroupKeys.ASSIGNMENT_MS, dynamic)),
                 new GroupSettings.Offsets(
                         config.get(GroupKeys.RETENTION_MINUTES) * 60_000L,
                         config.get(GroupKeys.RETENTION_CHECK_MS),
                         config.get(GroupKeys.METADATA_BYTES)),
-                ShareConfig.members(config, dynamic),
+                ShareConfig.groupSettings(config, dynamic),
                 StreamsConfig.settings(config, dynamic));
     }
 
-    private static GroupNumber time(BrokerConfig config, GroupOwnKeys.Bounded ofGroup, ConfigKey<Integer> usual) {
-        atMost(config, ofGroup.min(), usual);
-        atMost(config, usual, ofGroup.max());
-        return new GroupNumber(ofGroup.key(), config.get(ofGroup.min()), config.get(usual), config.get(ofGroup.max()));
+    private static BoundedGroupConfig boundedConfig(BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, ConfigKey<Integer> defaultValue) {
+        requireAtMost(config, groupKeys.min(), defaultValue);
+        requireAtMost(config, defaultValue, groupKeys.max());
+        return new BoundedGroupConfig(groupKeys.key(), config.get(groupKeys.min()), config.get(defaultValue), config.get(groupKeys.max()));
     }
 
-    private static void atMost(BrokerConfig config, ConfigKey<Integer> less, ConfigKey<Integer> more) {
-        int a = config.get(less);
-        int b = config.get(more);
+    private static void requireAtMost(BrokerConfig config, ConfigKey<Integer> lower, ConfigKey<Integer> upper) {
+        int a = config.get(lower);
+        int b = config.get(upper);
         if (a > b) {
             throw new ConfigException("%s is %d, which is more than %s=%d: change one of them."
-                    .formatted(less.name(), a, more.name(), b));
+                    .formatted(lower.name(), a, upper.name(), b));
         }
     }
 
-    public static RuntimeSettings runtime(BrokerConfig config) {
-        return new RuntimeSettings(
+    public static CoordinatorRuntimeSettings runtime(BrokerConfig config) {
+        return new CoordinatorRuntimeSettings(
                 config.get(GroupKeys.LOAD_BYTES),
                 config.get(GroupKeys.COMMIT_TIMEOUT_MS),
                 Compression.byId(config.get(GroupKeys.TOPIC_CODEC)).orElse(Compression.NONE));

@@ -2,11 +2,11 @@ package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
-import io.odradek.broker.coordinator.group.shared.GroupNumber;
+import io.odradek.broker.coordinator.group.shared.BoundedGroupConfig;
 import io.odradek.broker.coordinator.group.shared.ShareGroupSettings;
-import io.odradek.broker.coordinator.runtime.RuntimeSettings;
-import io.odradek.broker.queue.rules.ShareSettings;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
+import io.odradek.broker.queue.rules.SharePartitionSettings;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.KeyWithBounds;
 import io.odradek.controller.image.config.ShareKeys;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -18,19 +18,19 @@ import java.util.TreeMap;
 public final class ShareConfig {
     private ShareConfig() {}
 
-    static ShareGroupSettings members(BrokerConfig config, TopicConfigs dynamic) {
+    static ShareGroupSettings groupSettings(BrokerConfig config, TopicConfigs dynamic) {
         return new ShareGroupSettings(
-                number(config, GroupOwnKeys.SHARE_SESSION_MS, ShareKeys.SESSION_MS),
-                number(config, GroupOwnKeys.SHARE_HEARTBEAT_MS, ShareKeys.HEARTBEAT_MS),
+                boundedConfig(config, PerGroupKeys.SHARE_SESSION_MS, ShareKeys.SESSION_MS),
+                boundedConfig(config, PerGroupKeys.SHARE_HEARTBEAT_MS, ShareKeys.HEARTBEAT_MS),
                 config.get(ShareKeys.MAX_SIZE),
-                new AssignmentInterval(GroupOwnKeys.SHARE_ASSIGNMENT_MS, dynamic));
+                new AssignmentInterval(PerGroupKeys.SHARE_ASSIGNMENT_MS, dynamic));
     }
 
-    public static ShareSettings queues(BrokerConfig config, TopicConfigs dynamic) {
-        return new ShareSettings(
-                number(config, GroupOwnKeys.SHARE_LOCK_MS, ShareKeys.LOCK_MS),
-                number(config, GroupOwnKeys.SHARE_LOCKS, ShareKeys.LOCKS),
-                number(config, GroupOwnKeys.SHARE_DELIVERIES, ShareKeys.DELIVERIES),
+    public static SharePartitionSettings sharePartitionSettings(BrokerConfig config, TopicConfigs dynamic) {
+        return new SharePartitionSettings(
+                boundedConfig(config, PerGroupKeys.SHARE_LOCK_MS, ShareKeys.LOCK_MS),
+                boundedConfig(config, PerGroupKeys.SHARE_LOCKS, ShareKeys.LOCKS),
+                boundedConfig(config, PerGroupKeys.SHARE_DELIVERIES, ShareKeys.DELIVERIES),
                 config.get(ShareKeys.SESSIONS_MAX),
                 config.get(ShareKeys.DELAYED_MAX),
                 config.get(ShareKeys.STANDBY_MIN),
@@ -39,14 +39,14 @@ public final class ShareConfig {
     }
 
     /** Bounds that leave the broker's own value out are widened: a file that started a node before still does. */
-    static GroupNumber number(BrokerConfig config, GroupOwnKeys.Bounded ofGroup, KeyWithBounds keys) {
-        int usual = config.get(keys.usual());
-        return new GroupNumber(
-                ofGroup.key(), Math.min(usual, config.get(keys.min())), usual, Math.max(usual, config.get(keys.max())));
+    static BoundedGroupConfig boundedConfig(BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, KeyWithBounds keys) {
+        int defaultValue = config.get(keys.defaultKey());
+        return new BoundedGroupConfig(
+                groupKeys.key(), Math.min(defaultValue, config.get(keys.min())), defaultValue, Math.max(defaultValue, config.get(keys.max())));
     }
 
-    public static RuntimeSettings runtime(BrokerConfig config) {
-        return new RuntimeSettings(
+    public static CoordinatorRuntimeSettings runtime(BrokerConfig config) {
+        return new CoordinatorRuntimeSettings(
                 config.get(ShareKeys.LOAD_BYTES),
                 config.get(ShareKeys.WRITE_TIMEOUT_MS),
                 Compression.byId(config.get(ShareKeys.TOPIC_CODEC)).orElseThrow());

@@ -2,9 +2,9 @@ package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
-import io.odradek.broker.coordinator.group.shared.GroupNumber;
+import io.odradek.broker.coordinator.group.shared.BoundedGroupConfig;
 import io.odradek.broker.coordinator.group.shared.StreamsSettings;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.StreamsKeys;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -15,32 +15,32 @@ final class StreamsConfig {
 
     static StreamsSettings settings(BrokerConfig config, TopicConfigs dynamic) {
         return new StreamsSettings(
-                ShareConfig.number(config, GroupOwnKeys.STREAMS_SESSION_MS, StreamsKeys.SESSION_MS),
-                ShareConfig.number(config, GroupOwnKeys.STREAMS_HEARTBEAT_MS, StreamsKeys.HEARTBEAT_MS),
+                ShareConfig.boundedConfig(config, PerGroupKeys.STREAMS_SESSION_MS, StreamsKeys.SESSION_MS),
+                ShareConfig.boundedConfig(config, PerGroupKeys.STREAMS_HEARTBEAT_MS, StreamsKeys.HEARTBEAT_MS),
                 upTo(
                         Integer.MAX_VALUE,
-                        GroupOwnKeys.STREAMS_INITIAL_DELAY_MS,
+                        PerGroupKeys.STREAMS_INITIAL_DELAY_MS,
                         config.get(StreamsKeys.INITIAL_DELAY_MS)),
-                new GroupNumber(
-                        GroupOwnKeys.STREAMS_OFFSET_INTERVAL_MS,
+                new BoundedGroupConfig(
+                        PerGroupKeys.STREAMS_OFFSET_INTERVAL_MS,
                         config.get(StreamsKeys.OFFSET_INTERVAL_MIN_MS),
                         config.get(StreamsKeys.OFFSET_INTERVAL_MS),
                         Integer.MAX_VALUE),
                 upTo(
                         config.get(StreamsKeys.STANDBYS_MAX),
-                        GroupOwnKeys.STREAMS_STANDBYS,
+                        PerGroupKeys.STREAMS_STANDBYS,
                         config.get(StreamsKeys.STANDBYS)),
                 upTo(
                         config.get(StreamsKeys.WARMUPS_MAX),
-                        GroupOwnKeys.STREAMS_WARMUPS,
+                        PerGroupKeys.STREAMS_WARMUPS,
                         config.get(StreamsKeys.WARMUPS)),
                 config.get(StreamsKeys.RECOVERY_LAG),
                 config.get(StreamsKeys.TAGS),
                 config.get(StreamsKeys.MAX_SIZE),
-                new AssignmentInterval(GroupOwnKeys.STREAMS_ASSIGNMENT_MS, dynamic));
+                new AssignmentInterval(PerGroupKeys.STREAMS_ASSIGNMENT_MS, dynamic));
     }
 
-    private static GroupNumber upTo(int most, ResourceKey<Integer> key, int usual) {
-        return new GroupNumber(key, 0, usual, Math.max(usual, most));
+    private static BoundedGroupConfig upTo(int max, ResourceKey<Integer> key, int defaultValue) {
+        return new BoundedGroupConfig(key, 0, defaultValue, Math.max(defaultValue, max));
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.coordinator.runtime.RuntimeSettings;
+import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
 import io.odradek.controller.image.config.TransactionKeys;
 import io.odradek.log.batch.Compression;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /** What {@code server.properties} says about transactions. */
 public final class TransactionConfig {
     /** As long as a client would pause before it asks again, several times over. */
-    private static final long PATIENCE_MS = 1_000;
+    private static final long COMPLETION_WAIT_MS = 1_000;
 
     private static final int REPLY_TIMEOUT_MS = 5_000;
 
@@ -22,11 +22,11 @@ public final class TransactionConfig {
                 config.get(TransactionKeys.TIMEOUT_MAX_MS),
                 config.get(TransactionKeys.ID_EXPIRATION_MS),
                 config.get(TransactionKeys.EXPIRY_INTERVAL_MS),
-                PATIENCE_MS);
+                COMPLETION_WAIT_MS);
     }
 
-    public static RuntimeSettings runtime(BrokerConfig config) {
-        return new RuntimeSettings(config.get(TransactionKeys.LOAD_BYTES), REPLY_TIMEOUT_MS, Compression.NONE);
+    public static CoordinatorRuntimeSettings runtime(BrokerConfig config) {
+        return new CoordinatorRuntimeSettings(config.get(TransactionKeys.LOAD_BYTES), REPLY_TIMEOUT_MS, Compression.NONE);
     }
 
     /** The configs with which the topic is created. */

@@ -1,38 +1,38 @@
 package io.odradek.broker.fetch;
 
-import io.odradek.broker.replica.partition.PartitionRead;
+import io.odradek.broker.replica.partition.PartitionReadResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One reading of all partitions of a session that have news. Confined to the session's shard. */
 final class FetchRound {
-    private final List<SessionPartition> partitions;
-    private final @Nullable PartitionRead[] reads;
+    private final List<FetchSessionPartition> partitions;
+    private final @Nullable PartitionReadResult[] reads;
     private int bytes;
 
     /** Shards that have not answered yet. */
-    int open;
+    int pendingShards;
 
-    FetchRound(List<SessionPartition> partitions) {
+    FetchRound(List<FetchSessionPartition> partitions) {
         this.partitions = partitions;
-        this.reads = new @Nullable PartitionRead[partitions.size()];
+        this.reads = new @Nullable PartitionReadResult[partitions.size()];
     }
 
     int size() {
         return partitions.size();
     }
 
-    SessionPartition partition(int index) {
+    FetchSessionPartition partition(int index) {
         return partitions.get(index);
     }
 
     /** Null when it was not looked at, because there was no room left. */
     @Nullable
-    PartitionRead read(int index) {
+    PartitionReadResult read(int index) {
         return reads[index];
     }
 
-    void put(int index, PartitionRead read) {
+    void put(int index, PartitionReadResult read) {
         reads[index] = read;
         bytes += read.sizeInBytes();
     }
@@ -43,9 +43,9 @@ final class FetchRound {
 
     /** Gives the slice back unsent. */
     void drop(int index) {
-        @Nullable PartitionRead read = reads[index];
+        @Nullable PartitionReadResult read = reads[index];
         if (read != null) {
-            Slices.close(read);
+            LogSlices.close(read);
             reads[index] = null;
         }
     }

@@ -4,8 +4,8 @@ import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.FetchWatch;
-import io.odradek.broker.replica.partition.PartitionRead;
-import io.odradek.log.io.ColdRead;
+import io.odradek.broker.replica.partition.PartitionReadResult;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.FetchRequest;
@@ -33,26 +33,26 @@ final class FetchSession implements FetchWatch.Subscriber {
      * One less than a follower has under way: one it can always send, to tell that a flush has
      * ended. Were all of them parked, acks would wait for the first to time out.
      */
-    private static final int FOLLOWER_PARKED_MAX = 3;
+    private static final int MAX_PARKED_FOLLOWER_FETCHES = 3;
 
     private static final int WAIT_MS_MAX = 100_000;
 
     private final int id;
-    private final FetchSessions home;
+    private final FetchSessionCache sessions;
     private final boolean byTopicId;
     private final boolean readsCommitted;
-    private final RequestContext founder;
-    private final SessionPartitions partitions;
-    private final ReadyPartitions ready = new ReadyPartitions();
-    private final List<SessionPartition> changed = new ArrayList<>();
+    private final RequestContext creator;
+    private final FetchSessionPartitions partitions;
+    private final ReadyPartitionQueue ready = new ReadyPartitionQueue();
+    private final List<FetchSessionPartition> changed = new ArrayList<>();
 
     /** Null in a consumer's session. */
-    private final @Nullable FollowerStream stream;
+    private final @Nullable FollowerFetchPacer stream;
 
-    private final ArrayDeque<FetchCall> parked = new ArrayDeque<>();
-    private final ArrayDeque<FetchCall> arrived = new ArrayDeque<>();
-    private boolean looking;
-    private boolean newsSinceLook;
+    private final ArrayDeque<PendingFetch> parked = new ArrayDeque<>();
+    private final ArrayDeque<PendingFetch> arrived = new ArrayDeque<>();
+    private boolean reading;
+    private boolean changedSinceRead;
     private boolean closed;
     private int nextEpoch = 1;
     private boolean offsetsDue;
@@ -61,15 +61,15 @@ final class FetchSession implements FetchWatch.Subscriber {
     /**
      * @param id 0 for a session that ends with its one request
      */
-    FetchSession(int id, FetchSessions home, FetchCall first) {
+    FetchSession(int id, FetchSessionCache sessions, PendingFetch first) {
         this.id = id;
-        this.home = home;
+        this.sessions = sessions;
         this.byTopicId = first.byTopicId();
         this.readsCommitted = first.readsCommitted();
-        this.founder = first.context();
-        this.lastUsedNanos = home.shard().nanoTime();
-        this.stream = first.follower() >= 0 ? new FollowerStream(ready, lastUsedNanos) : null;
-        this.partitions = new SessionPartitions(this, home, first);
+        this.creator = first.context();
+        this.lastUsedNanos = sessions.shard().nanoTime();
+        this.stream = first.follower() >= 0 ? new FollowerFetchPacer(ready, lastUsedNanos) : null;
+        this.partitions = new FetchSessionPartitions(this, sessions, first);
     }
 
     int id() {
@@ -90,11 +90,11 @@ final class FetchSession implements FetchWatch.Subscriber {
 
     @Override
     public Shard shard() {
-        return home.shard();
+        return sessions.shard();
     }
 
     /** Whether a request with this epoch is the next one; then the one after it is expected. */
-    ErrorCode advance(FetchCall call) {
+    ErrorCode advance(PendingFetch call) {
         if (call.request().sessionEpoch() != nextEpoch) {
             return ErrorCode.INVALID_FETCH_SESSION_EPOCH;
         }
@@ -103,7 +103,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
         if (call.readsCommitted() != readsCommitted
                 || (call.follower() >= 0) != isFollower()
-                || !isFounder(call.context())) {
+                || !isCreator(call.context())) {
             return ErrorCode.FETCH_SESSION_ID_NOT_FOUND; // It begins a session that fits.
         }
         nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
@@ -112,46 +112,46 @@ final class FetchSession implements FetchWatch.Subscriber {
 
     /** Only what a request names is judged: what others named before, or by other ACLs, is not for it. */
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
-    private boolean isFounder(RequestContext context) {
-        return context.principal().equals(founder.principal())
-                && context.clientHost().equals(founder.clientHost())
-                && (isFollower() || context.judgedBy() == founder.judgedBy());
+    private boolean isCreator(RequestContext context) {
+        return context.principal().equals(creator.principal())
+                && context.clientHost().equals(creator.clientHost())
+                && (isFollower() || context.withAuthorization() == creator.withAuthorization());
     }
 
     /** Whether a request still waits that may not have what it was let in for: the next is judged anew. */
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
-    private boolean isOutdated(RequestContext context) {
+    private boolean hasStaleAuthorization(RequestContext context) {
         return !isFollower()
-                && context.judgedBy() != null
-                && context.judgedBy() != home.image().access().acls();
+                && context.withAuthorization() != null
+                && context.withAuthorization() != sessions.image().access().acls();
     }
 
     // ------------------------------------------------------------------ requests
 
-    void submit(FetchCall call) {
+    void submit(PendingFetch call) {
         lastUsedNanos = shard().nanoTime();
-        if (looking) {
+        if (reading) {
             arrived.add(call);
         } else {
             accept(call);
         }
     }
 
-    private void accept(FetchCall call) {
+    private void accept(PendingFetch call) {
         // A newer request takes the place of those that wait: what it says may change what they
         // would be told. A follower that only tells its progress changes nothing.
-        int keep = isFollower() && !restarts(call) ? FOLLOWER_PARKED_MAX - 1 : 0;
+        int keep = isFollower() && !changesPositions(call) ? MAX_PARKED_FOLLOWER_FETCHES - 1 : 0;
         while (parked.size() > keep) {
-            answer(parked.remove(), null);
+            respond(parked.remove(), null);
         }
         apply(call);
         parked.add(call);
         long wait = TimeUnit.MILLISECONDS.toNanos(Math.min(call.request().maxWaitMs(), WAIT_MS_MAX));
-        call.startTimer(shard(), stream == null ? wait : stream.patience(wait), this::pump);
-        pump();
+        call.startTimer(shard(), stream == null ? wait : stream.maxWaitNanos(wait), this::completePending);
+        completePending();
     }
 
-    private static boolean restarts(FetchCall call) {
+    private static boolean changesPositions(PendingFetch call) {
         if (!call.request().forgottenTopicsData().isEmpty()) {
             return true;
         }
@@ -165,7 +165,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         return false;
     }
 
-    private void apply(FetchCall call) {
+    private void apply(PendingFetch call) {
         partitions.resolveAgain().forEach(ready::add);
         for (FetchRequest.ForgottenTopic topic : call.request().forgottenTopicsData()) {
             for (int partition : topic.partitions()) {
@@ -174,275 +174,275 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
         Map<Integer, List<Runnable>> progress = new HashMap<>();
         for (FetchRequest.FetchTopic topic : call.request().topics()) {
-            for (FetchRequest.FetchPartition told : topic.partitions()) {
-                if (stream != null && told.partitionMaxBytes() <= 0) {
-                    @Nullable SessionPartition known = partitions.get(topic.topic(), topic.topicId(), told.partition());
+            for (FetchRequest.FetchPartition fetched : topic.partitions()) {
+                if (stream != null && fetched.partitionMaxBytes() <= 0) {
+                    @Nullable FetchSessionPartition known = partitions.get(topic.topic(), topic.topicId(), fetched.partition());
                     if (known != null) {
-                        stream.progress(known, told.fetchOffset());
+                        stream.onProgress(known, fetched.fetchOffset());
                     }
-                    tell(
+                    enqueueProgress(
                             known,
-                            (replicas, watch) -> replicas.progress(
-                                    watch, told.currentLeaderEpoch(), told.fetchOffset(), told.flushedOffset()),
+                            (replicas, watch) -> replicas.followerProgress(
+                                    watch, fetched.currentLeaderEpoch(), fetched.fetchOffset(), fetched.flushedOffset()),
                             progress);
                 } else {
-                    start(partitions.named(topic.topic(), topic.topicId(), told.partition()), told);
+                    start(partitions.getOrAdd(topic.topic(), topic.topicId(), fetched.partition()), fetched);
                 }
-                if (isFollower() && CompactionProgress.of(told) > 0) {
-                    tell(
-                            partitions.get(topic.topic(), topic.topicId(), told.partition()),
+                if (isFollower() && CompactionProgress.of(fetched) > 0) {
+                    enqueueProgress(
+                            partitions.get(topic.topic(), topic.topicId(), fetched.partition()),
                             (replicas, watch) -> replicas.followerCleanedTo(
-                                    watch, told.currentLeaderEpoch(), CompactionProgress.of(told)),
+                                    watch, fetched.currentLeaderEpoch(), CompactionProgress.of(fetched)),
                             progress);
                 }
-                if (isFollower() && told.logStartOffset() > 0) {
-                    tell(
-                            partitions.get(topic.topic(), topic.topicId(), told.partition()),
+                if (isFollower() && fetched.logStartOffset() > 0) {
+                    enqueueProgress(
+                            partitions.get(topic.topic(), topic.topicId(), fetched.partition()),
                             (replicas, watch) ->
-                                    replicas.followerLogStart(watch, told.currentLeaderEpoch(), told.logStartOffset()),
+                                    replicas.followerLogStart(watch, fetched.currentLeaderEpoch(), fetched.logStartOffset()),
                             progress);
                 }
             }
         }
-        progress.forEach((index, tasks) -> home.on(index, () -> tasks.forEach(Runnable::run)));
+        progress.forEach((index, tasks) -> sessions.runOn(index, () -> tasks.forEach(Runnable::run)));
     }
 
-    private void start(SessionPartition partition, FetchRequest.FetchPartition told) {
+    private void start(FetchSessionPartition partition, FetchRequest.FetchPartition fetched) {
         partition.start(
-                isFollower() ? FetchWatch.Order.Kind.FOLLOWER_START : FetchWatch.Order.Kind.CONSUMER,
-                told.fetchOffset(),
-                told.currentLeaderEpoch(),
-                told.lastFetchedEpoch(),
-                told.flushedOffset(),
-                Math.max(0, told.partitionMaxBytes()));
+                isFollower() ? FetchWatch.ReadRequest.Kind.FOLLOWER_START : FetchWatch.ReadRequest.Kind.CONSUMER,
+                fetched.fetchOffset(),
+                fetched.currentLeaderEpoch(),
+                fetched.lastFetchedEpoch(),
+                fetched.flushedOffset(),
+                Math.max(0, fetched.partitionMaxBytes()));
         ready.add(partition);
     }
 
     /** What a follower tells of a partition, for the partition's shard. */
-    private void tell(
-            @Nullable SessionPartition partition,
-            BiConsumer<ShardReplicas, FetchWatch> news,
+    private void enqueueProgress(
+            @Nullable FetchSessionPartition partition,
+            BiConsumer<ShardReplicas, FetchWatch> update,
             Map<Integer, List<Runnable>> byShard) {
         @Nullable FetchWatch watch = partition == null ? null : partition.watch();
         if (partition != null && watch != null) {
             int index = partition.shard();
-            byShard.computeIfAbsent(index, _ -> new ArrayList<>()).add(() -> news.accept(home.replicas(index), watch));
+            byShard.computeIfAbsent(index, _ -> new ArrayList<>()).add(() -> update.accept(sessions.replicas(index), watch));
         }
     }
 
     @Override
-    public void news(List<FetchWatch.News> news) {
-        for (FetchWatch.News one : news) {
-            @Nullable SessionPartition partition = partitions.find(one.watch());
-            switch (one) {
-                case FetchWatch.News.Offsets told -> {
+    public void onNotifications(List<FetchWatch.Notification> notification) {
+        for (FetchWatch.Notification event : notification) {
+            @Nullable FetchSessionPartition partition = partitions.find(event.watch());
+            switch (event) {
+                case FetchWatch.Notification.OffsetsChanged fetched -> {
                     if (partition != null) {
-                        learn(partition, told.leaderEpoch(), told.highWatermark(), told.logStartOffset());
+                        updateOffsets(partition, fetched.leaderEpoch(), fetched.highWatermark(), fetched.logStartOffset());
                         offsetsDue |= partition.changed;
                     }
                 }
-                case FetchWatch.News.Compacted told -> {
+                case FetchWatch.Notification.Compacted fetched -> {
                     if (partition != null) {
-                        partition.compacted(told.leaderEpoch(), told.offset());
-                        noteIfUntold(partition);
+                        partition.updateCompactedOffset(fetched.leaderEpoch(), fetched.offset());
+                        markIfOffsetsChanged(partition);
                         offsetsDue |= partition.changed;
                     }
                 }
-                case FetchWatch.News.ToRead(var _, var read) -> {
+                case FetchWatch.Notification.Readable(var _, var read) -> {
                     if (partition != null) {
-                        partition.bring(read);
-                        newsSinceLook = true;
+                        partition.setReadAhead(read);
+                        changedSinceRead = true;
                         ready.add(partition);
                     } else if (read != null) {
-                        Slices.close(read);
+                        LogSlices.close(read);
                     }
                 }
             }
         }
-        pump();
+        completePending();
     }
 
     // ------------------------------------------------------------------ rounds
 
     /** Answers what can be answered. */
-    private void pump() {
-        while (!looking && !closed) {
+    private void completePending() {
+        while (!reading && !closed) {
             while (!arrived.isEmpty()) {
-                FetchCall call = arrived.remove();
+                PendingFetch call = arrived.remove();
                 accept(call);
-                if (looking || closed) {
+                if (reading || closed) {
                     return;
                 }
             }
-            @Nullable FetchCall head = parked.peek();
+            @Nullable PendingFetch head = parked.peek();
             if (head == null) {
                 return;
             }
-            if (isOutdated(head.context())) {
-                answer(parked.remove(), null);
+            if (hasStaleAuthorization(head.context())) {
+                respond(parked.remove(), null);
                 continue;
             }
-            if (stream != null && (head.expired || stream.isLookBackDue(lastUsedNanos))) {
-                stream.lookBack(lastUsedNanos);
+            if (stream != null && (head.expired || stream.isRecheckDue(lastUsedNanos))) {
+                stream.recheck(lastUsedNanos);
             }
             if (ready.isEmpty()) {
                 if (!head.expired && !offsetsDue) {
                     return;
                 }
-                answer(parked.remove(), null);
-            } else if (!look(head)) {
+                respond(parked.remove(), null);
+            } else if (!readReadyPartitions(head)) {
                 return;
             }
         }
     }
 
     /** Looks at every partition with news. False when there is nothing to do for now. */
-    private boolean look(FetchCall head) {
-        boolean someWaited = ready.someWereLeftOut();
-        List<SessionPartition> all = ready.takeAll();
-        newsSinceLook = false;
+    private boolean readReadyPartitions(PendingFetch head) {
+        boolean someSkipped = ready.hasSkipped();
+        List<FetchSessionPartition> all = ready.takeAll();
+        changedSinceRead = false;
         FetchRound round = new FetchRound(all);
         boolean keepWatching = head.bytesMin() > 1;
         // The shard of the first in line reads first: others may use up the room.
-        Map<Integer, FetchPart> parts = new LinkedHashMap<>();
+        Map<Integer, ShardFetchRead> parts = new LinkedHashMap<>();
         for (int i = 0; i < all.size(); i++) {
-            SessionPartition partition = all.get(i);
+            FetchSessionPartition partition = all.get(i);
             @Nullable FetchWatch watch = partition.watch();
             if (watch == null) {
-                round.put(i, PartitionRead.failed(partition.unresolved(), -1, -1));
+                round.put(i, PartitionReadResult.failed(partition.unresolved(), -1, -1));
                 continue;
             }
-            @Nullable PartitionRead brought = partition.takeBrought(someWaited ? 0 : head.bytesMax() - round.bytes());
-            if (brought != null) {
-                round.put(i, brought);
+            @Nullable PartitionReadResult readAhead = partition.takeReadAhead(someSkipped ? 0 : head.bytesMax() - round.bytes());
+            if (readAhead != null) {
+                round.put(i, readAhead);
                 continue;
             }
-            parts.computeIfAbsent(partition.shard(), _ -> new FetchPart(head))
-                    .add(i, partition.order(watch, keepWatching));
+            parts.computeIfAbsent(partition.shard(), _ -> new ShardFetchRead(head))
+                    .add(i, partition.readRequest(watch, keepWatching));
         }
-        looking = true;
-        round.open = parts.size();
-        for (Map.Entry<Integer, FetchPart> entry : parts.entrySet()) {
+        reading = true;
+        round.pendingShards = parts.size();
+        for (Map.Entry<Integer, ShardFetchRead> entry : parts.entrySet()) {
             read(round, head, entry.getKey(), entry.getValue());
         }
-        if (round.open == 0) {
-            looking = false;
-            return finish(round);
+        if (round.pendingShards == 0) {
+            reading = false;
+            return tryComplete(round);
         }
         return false;
     }
 
-    private void read(FetchRound round, FetchCall head, int index, FetchPart part) {
+    private void read(FetchRound round, PendingFetch head, int index, ShardFetchRead part) {
         int budget = head.bytesMax() - round.bytes();
-        boolean nothingYet = round.bytes() == 0;
-        if (!home.isHere(index)) {
-            readThere(round, index, part, budget, nothingYet);
-        } else if (readOn(round, index, part, budget, nothingYet)) {
-            part.into(round);
-            round.open--;
+        boolean responseEmpty = round.bytes() == 0;
+        if (!sessions.isLocal(index)) {
+            readOnOwningShard(round, index, part, budget, responseEmpty);
+        } else if (tryRead(round, index, part, budget, responseEmpty)) {
+            part.addResultsTo(round);
+            round.pendingShards--;
         }
     }
 
-    private void readThere(FetchRound round, int index, FetchPart part, int budget, boolean nothingYet) {
+    private void readOnOwningShard(FetchRound round, int index, ShardFetchRead part, int budget, boolean responseEmpty) {
         if (closed) { // Its watches have ended, and a read would have them watch again.
-            answered(round, part);
+            onPartRead(round, part);
             return;
         }
-        home.on(index, () -> {
-            if (readOn(round, index, part, budget, nothingYet)) {
-                shard().execute(() -> answered(round, part));
+        sessions.runOn(index, () -> {
+            if (tryRead(round, index, part, budget, responseEmpty)) {
+                shard().execute(() -> onPartRead(round, part));
             }
         });
     }
 
     /** On the part's shard. False where the disk is needed: the round stays open, and goes on after that. */
-    private boolean readOn(FetchRound round, int index, FetchPart part, int budget, boolean nothingYet) {
+    private boolean tryRead(FetchRound round, int index, ShardFetchRead part, int budget, boolean responseEmpty) {
         try {
-            part.read(home.replicas(index), budget, nothingYet);
+            part.read(sessions.replicas(index), budget, responseEmpty);
             return true;
-        } catch (ColdRead cold) {
-            home.io().execute(() -> {
-                cold.bring();
-                shard().execute(() -> readThere(round, index, part, budget, nothingYet));
+        } catch (PageCacheMissException miss) {
+            sessions.io().execute(() -> {
+                miss.prefetch();
+                shard().execute(() -> readOnOwningShard(round, index, part, budget, responseEmpty));
             });
             return false;
         }
     }
 
-    private void answered(FetchRound round, FetchPart part) {
-        part.into(round);
-        if (--round.open == 0) {
-            looking = false;
+    private void onPartRead(FetchRound round, ShardFetchRead part) {
+        part.addResultsTo(round);
+        if (--round.pendingShards == 0) {
+            reading = false;
             if (closed) {
                 for (int i = 0; i < round.size(); i++) {
                     round.drop(i);
                 }
                 return;
             }
-            if (finish(round)) {
-                pump();
+            if (tryComplete(round)) {
+                completePending();
             }
         }
     }
 
     /** Answers the first in line if there is enough for it. False when it goes on waiting. */
-    private boolean finish(FetchRound round) {
-        FetchCall head = parked.element();
+    private boolean tryComplete(FetchRound round) {
+        PendingFetch head = parked.element();
         int bytes = 0;
-        boolean decisive = false;
-        List<SessionPartition> leftOut = new ArrayList<>();
+        boolean respondNow = false;
+        List<FetchSessionPartition> skipped = new ArrayList<>();
         for (int i = 0; i < round.size(); i++) {
-            SessionPartition partition = round.partition(i);
-            @Nullable PartitionRead read = round.read(i);
-            if (read == null || partition.gone) {
+            FetchSessionPartition partition = round.partition(i);
+            @Nullable PartitionReadResult read = round.read(i);
+            if (read == null || partition.removed) {
                 round.drop(i);
-                leftOut.add(partition);
+                skipped.add(partition);
                 continue;
             }
             if (read.error() == ErrorCode.NONE) {
-                learn(partition, read.leaderEpoch(), read.highWatermark(), read.logStartOffset());
+                updateOffsets(partition, read.leaderEpoch(), read.highWatermark(), read.logStartOffset());
                 if (stream == null) {
-                    partition.stable(read.lastStableOffset());
+                    partition.setLastStableOffset(read.lastStableOffset());
                 } else {
-                    partition.compacted(read.leaderEpoch(), read.lastStableOffset());
-                    noteIfUntold(partition);
-                    stream.looked(partition);
+                    partition.updateCompactedOffset(read.leaderEpoch(), read.lastStableOffset());
+                    markIfOffsetsChanged(partition);
+                    stream.onOffsetsRead(partition);
                 }
             }
-            decisive |= read.decisive();
+            respondNow |= read.requiresImmediateResponse();
             if (read.slice() != null && bytes > 0 && bytes + (long) read.sizeInBytes() > head.bytesMax()) {
                 round.drop(i);
-                leftOut.add(partition);
+                skipped.add(partition);
             } else {
                 bytes += read.sizeInBytes();
                 if (read.more() && read.slice() == null) {
-                    leftOut.add(partition);
+                    skipped.add(partition);
                 }
             }
         }
-        ready.leftOut(leftOut);
-        boolean enough = decisive || head.expired || (bytes > 0 && bytes >= head.bytesMin()) || offsetsDue;
+        ready.requeueSkipped(skipped);
+        boolean enough = respondNow || head.expired || (bytes > 0 && bytes >= head.bytesMin()) || offsetsDue;
         if (enough || head.bytesMin() <= 0) {
-            answer(parked.remove(), round);
+            respond(parked.remove(), round);
             return true;
         }
         for (int i = 0; i < round.size(); i++) {
-            @Nullable PartitionRead read = round.read(i);
+            @Nullable PartitionReadResult read = round.read(i);
             if (read != null && read.slice() != null) {
                 round.drop(i);
                 ready.add(round.partition(i));
             }
         }
-        return newsSinceLook || !arrived.isEmpty();
+        return changedSinceRead || !arrived.isEmpty();
     }
 
-    private void learn(SessionPartition partition, int leaderEpoch, long highWatermark, long logStart) {
-        partition.learn(leaderEpoch, highWatermark, logStart);
-        noteIfUntold(partition);
+    private void updateOffsets(FetchSessionPartition partition, int leaderEpoch, long highWatermark, long logStart) {
+        partition.updateOffsets(leaderEpoch, highWatermark, logStart);
+        markIfOffsetsChanged(partition);
     }
 
-    private void noteIfUntold(SessionPartition partition) {
-        if (partition.untold() && !partition.changed) {
+    private void markIfOffsetsChanged(FetchSessionPartition partition) {
+        if (partition.hasUnsentOffsets() && !partition.changed) {
             partition.changed = true;
             changed.add(partition);
         }
@@ -450,51 +450,51 @@ final class FetchSession implements FetchWatch.Subscriber {
 
     // ------------------------------------------------------------------ answers
 
-    private void answer(FetchCall call, @Nullable FetchRound round) {
+    private void respond(PendingFetch call, @Nullable FetchRound round) {
         call.stopTimer();
-        FetchAnswer answer = new FetchAnswer(call, home);
+        FetchResponseBuilder response = new FetchResponseBuilder(call, sessions);
         if (round != null) {
             for (int i = 0; i < round.size(); i++) {
-                @Nullable PartitionRead read = round.read(i);
+                @Nullable PartitionReadResult read = round.read(i);
                 if (read != null) {
-                    send(answer, round.partition(i), read);
+                    send(response, round.partition(i), read);
                 }
             }
         }
-        for (SessionPartition partition : changed) {
+        for (FetchSessionPartition partition : changed) {
             partition.changed = false;
-            if (!partition.gone && partition.untold()) {
-                answer.offsets(partition);
-                partition.told();
+            if (!partition.removed && partition.hasUnsentOffsets()) {
+                response.offsets(partition);
+                partition.markOffsetsSent();
             }
         }
         changed.clear();
         offsetsDue = false;
         if (call.full()) {
-            partitions.all().forEach(answer::mentionAnyway);
+            partitions.all().forEach(response::ensureIncluded);
         }
-        answer.reply();
+        response.reply();
         if (id == 0) {
             close();
         }
     }
 
-    private void send(FetchAnswer answer, SessionPartition partition, PartitionRead read) {
-        if (read.decisive()) {
-            answer.decision(partition, read);
+    private void send(FetchResponseBuilder response, FetchSessionPartition partition, PartitionReadResult read) {
+        if (read.requiresImmediateResponse()) {
+            response.addImmediateResult(partition, read);
             if (!isFollower()) {
                 ready.add(partition);
-                partitions.doubt(partition);
+                partitions.markForResolve(partition);
             }
         } else if (read.slice() != null) {
-            answer.records(partition, read, read.slice());
-            partition.told();
+            response.records(partition, read, read.slice());
+            partition.markOffsetsSent();
             partition.sent(read);
             // A follower is sent each record once; a consumer until it names a later position.
             if (stream == null) {
                 ready.add(partition);
             } else {
-                stream.sent(partition, read, shard().nanoTime());
+                stream.onSent(partition, read, shard().nanoTime());
             }
         }
     }
@@ -506,19 +506,19 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
         closed = true;
         while (!parked.isEmpty()) {
-            answerNothing(parked.remove());
+            respondEmpty(parked.remove());
         }
         while (!arrived.isEmpty()) {
-            answerNothing(arrived.remove());
+            respondEmpty(arrived.remove());
         }
-        partitions.forgetAll();
+        partitions.removeAll();
         if (stream != null) {
-            stream.forgetAll();
+            stream.clear();
         }
     }
 
-    private void answerNothing(FetchCall call) {
+    private void respondEmpty(PendingFetch call) {
         call.stopTimer();
-        new FetchAnswer(call, home).reply();
+        new FetchResponseBuilder(call, sessions).reply();
     }
 }

@@ -20,10 +20,10 @@ record JoinedSlices(List<SliceRecords> parts) implements OutboundRecords {
     }
 
     @Override
-    public Object toMessage(IntPredicate room) {
+    public Object toMessage(IntPredicate reserveCopy) {
         int bytes = sizeInBytes();
         // There is no other way to send them, so they are copied even without room; others then are not.
-        var _ = room.test(bytes);
+        var _ = reserveCopy.test(bytes);
         ByteBuf buffer = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         try {
             copyTo(buffer.nioBuffer(0, bytes));

@@ -19,7 +19,7 @@ final class SliceRecords implements OutboundRecords {
     static final int COPIED_BYTES_MAX = 256 << 10;
 
     private LogSlice slice;
-    private boolean gone;
+    private boolean released;
 
     /** Takes over the slice. */
     SliceRecords(LogSlice slice) {
@@ -32,12 +32,12 @@ final class SliceRecords implements OutboundRecords {
      *
      * @return whether all of it is sound
      */
-    boolean check() throws IOException {
-        int sound = slice.soundBytes();
-        if (sound == slice.sizeInBytes()) {
+    boolean verify() throws IOException {
+        int validBytes = slice.validBytes();
+        if (validBytes == slice.sizeInBytes()) {
             return true;
         }
-        slice = slice.first(sound);
+        slice = slice.first(validBytes);
         return false;
     }
 
@@ -49,9 +49,9 @@ final class SliceRecords implements OutboundRecords {
     /** Sends nothing of it. */
     @Override
     public void drop() {
-        if (!gone) {
-            gone = true;
-            Slices.close(slice);
+        if (!released) {
+            released = true;
+            LogSlices.close(slice);
         }
     }
 
@@ -62,7 +62,7 @@ final class SliceRecords implements OutboundRecords {
 
     @Override
     public void copyTo(ByteBuffer target) {
-        gone = true;
+        released = true;
         try (LogSlice sent = slice) {
             int copied = sent.copyTo(target);
             if (copied < sent.sizeInBytes()) {
@@ -74,12 +74,12 @@ final class SliceRecords implements OutboundRecords {
     }
 
     @Override
-    public Object toMessage(IntPredicate room) {
+    public Object toMessage(IntPredicate reserveCopy) {
         int bytes = slice.sizeInBytes();
         FileChannel file = slice.sendable();
-        if (file != null && (bytes > COPIED_BYTES_MAX || !room.test(bytes))) {
-            gone = true;
-            return new SliceRegion(file, slice);
+        if (file != null && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes))) {
+            released = true;
+            return new ZeroCopySliceRegion(file, slice);
         }
         ByteBuf buffer = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         boolean copied = false;

@@ -1,6 +1,6 @@
 package io.odradek.broker.health;
 
-import io.odradek.broker.replica.store.SparingDisk;
+import io.odradek.broker.replica.store.ReservedSpaceDisk;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
@@ -91,7 +91,7 @@ public final class DiskProbe {
             file.write(ByteBuffer.allocate(1), 0);
             file.sync();
             failing.remove(directory);
-            return disk.usableBytes(directory) < SparingDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES;
+            return disk.usableBytes(directory) < ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES;
         } catch (DiskFullException e) {
             return true;
         } catch (IOException e) {

@@ -16,11 +16,11 @@ public record GrayFailureStatus(Demotion demotion, long fsyncMs) {
     }
 
     /** A restart is called for only if this disk hangs while the others work: it does not cure an outage of shared storage. */
-    public List<String> againstLive() {
+    public List<String> livenessProblems() {
         return isDemoted() ? hung() : List.of();
     }
 
-    public List<String> againstReady() {
+    public List<String> readinessProblems() {
         return switch (demotion) {
             case NOT_DEMOTED -> hung();
             case SLOW_DISK ->

@@ -1,10 +1,10 @@
 package io.odradek.broker.health;
 
-import io.odradek.broker.config.LogDirs;
+import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.HealthExchange;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.net.Durations;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.net.LatencyHistogram;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.log.shard.Shard;
@@ -31,7 +31,7 @@ public final class HealthMonitor implements HealthExchange {
 
     private final Shard control;
     private final MetadataView view;
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final TimedDisk disk;
     private final DiskProbe diskProbe;
     private final PeerProbe peerProbe;
@@ -46,7 +46,7 @@ public final class HealthMonitor implements HealthExchange {
     public HealthMonitor(
             Shard control,
             MetadataView view,
-            ReplicaService replicas,
+            ReplicaManager replicas,
             TimedDisk disk,
             DiskProbe diskProbe,
             PeerProbe peerProbe,
@@ -76,7 +76,7 @@ public final class HealthMonitor implements HealthExchange {
     }
 
     /** Thread-safe. */
-    public Durations fsyncLatencies() {
+    public LatencyHistogram fsyncLatencies() {
         return disk.latencies();
     }
 
@@ -100,7 +100,7 @@ public final class HealthMonitor implements HealthExchange {
             return;
         }
         if (!next.getDemotedMap().equals(verdict.getDemotedMap())) {
-            replicas.demoted(Set.copyOf(next.getDemotedMap().keySet()));
+            replicas.setDemoted(Set.copyOf(next.getDemotedMap().keySet()));
         }
         verdict = next;
         updateStatus();
@@ -114,8 +114,8 @@ public final class HealthMonitor implements HealthExchange {
         }
         updateStatus();
         diskProbe.probe(replicas.directories().states().stream()
-                .filter(LogDirs.State::online)
-                .map(LogDirs.State::path)
+                .filter(ConfiguredLogDirs.State::online)
+                .map(ConfiguredLogDirs.State::path)
                 .toList());
         if (gathering) {
             // An event loop is blocked.
@@ -155,7 +155,7 @@ public final class HealthMonitor implements HealthExchange {
                 verdict.getDemotedOrDefault(replicas.brokerId(), Demotion.NOT_DEMOTED), fsyncMs());
         status = now;
         if (now.isDemoted() && now.demotion() != before.demotion()) {
-            now.againstReady().forEach(LOG::warn);
+            now.readinessProblems().forEach(LOG::warn);
         } else if (before.isDemoted() && !now.isDemoted()) {
             LOG.info("This broker is no longer demoted.");
         }

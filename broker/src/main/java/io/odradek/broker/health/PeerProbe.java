@@ -1,7 +1,7 @@
 package io.odradek.broker.health;
 
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.net.PeerCalls;
+import io.odradek.broker.net.InterBrokerRequestSender;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.message.ApiVersionsRequest;
@@ -18,17 +18,17 @@ public final class PeerProbe {
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
     private final Shard control;
-    private final PeerCalls calls;
+    private final InterBrokerRequestSender calls;
     private final Map<Integer, Long> unansweredSince = new TreeMap<>();
 
     public PeerProbe(Shard control, PeerTransport peers, MetadataView view, String listener) {
         this.control = control;
-        this.calls = new PeerCalls(
+        this.calls = new InterBrokerRequestSender(
                 control,
                 peers,
                 id -> Optional.ofNullable(view.current().brokers().get(id))
                         .flatMap(broker -> broker.endpoint(listener))
-                        .map(endpoint -> new PeerCalls.Address(endpoint.host(), endpoint.port())));
+                        .map(endpoint -> new InterBrokerRequestSender.Address(endpoint.host(), endpoint.port())));
     }
 
     /** Sends one request to each of {@code brokers}, and forgets all others. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** What the metadata say of one broker's replicas. */
 public record ReplicaHealth(ClusterImage image, int broker) {
     /** Why a broker that is not in service is not. */
-    public String whyOutOfService(UUID incarnation) {
+    public String outOfServiceReason(UUID incarnation) {
         BrokerImage self = image.brokers().get(broker);
         if (self == null || !self.incarnationId().equals(incarnation)) {
             return "No controller has registered broker %d yet: start a majority of the controllers, and see its log."
@@ -33,7 +33,7 @@ public record ReplicaHealth(ClusterImage image, int broker) {
      * Replicas that are on their way back into the ISR. Nobody is kept waiting for those that cannot get there, without a leader
      * or a working directory, nor for those that a reassignment adds.
      */
-    public List<String> againstCaughtUp() {
+    public List<String> catchUpProblems() {
         BrokerImage self = image.brokers().get(broker);
         return count(
                         "Replicas here that are not in sync yet",
@@ -51,37 +51,37 @@ public record ReplicaHealth(ClusterImage image, int broker) {
      *
      * @param minInSync by topic
      */
-    public List<String> againstStop(ToIntFunction<String> minInSync) {
+    public List<String> stopProblems(ToIntFunction<String> minInSync) {
         return Stream.concat(
                         count(
                                 "Partitions that would have no leader",
                                 (_, partition) ->
-                                        leansOnIt(partition) && partition.isr().size() == 1),
+                                        dependsOnThisBroker(partition) && partition.isr().size() == 1),
                         count(
                                 "Partitions that would have fewer in-sync replicas than min.insync.replicas",
-                                (topic, partition) -> leansOnIt(partition)
+                                (topic, partition) -> dependsOnThisBroker(partition)
                                         && partition.isr().size() > 1
                                         && partition.isr().size() <= minInSync.applyAsInt(topic)))
                 .toList();
     }
 
-    private boolean leansOnIt(PartitionImage partition) {
+    private boolean dependsOnThisBroker(PartitionImage partition) {
         return partition.isr().size() < partition.replicas().size()
                 && partition.isr().contains(broker);
     }
 
-    private Stream<String> count(String what, BiPredicate<String, PartitionImage> counts) {
+    private Stream<String> count(String description, BiPredicate<String, PartitionImage> matches) {
         int found = 0;
         String example = "";
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {
-                if (counts.test(topic.name(), partition) && found++ == 0) {
+                if (matches.test(topic.name(), partition) && found++ == 0) {
                     example = topic.name() + "-" + partition.partition();
                 }
             }
         }
         return found == 0
                 ? Stream.empty()
-                : Stream.of("%s: %d, such as %s. kafka-explain.sh tells more.".formatted(what, found, example));
+                : Stream.of("%s: %d, such as %s. kafka-explain.sh tells more.".formatted(description, found, example));
     }
 }

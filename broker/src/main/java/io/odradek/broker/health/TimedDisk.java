@@ -1,6 +1,6 @@
 package io.odradek.broker.health;
 
-import io.odradek.broker.net.Durations;
+import io.odradek.broker.net.LatencyHistogram;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WrappedDisk;
@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 /** Measures the fsyncs of a broker's files, including those that have not returned. Thread-safe: concurrent collections. */
 public final class TimedDisk extends WrappedDisk {
     private final LongSupplier nanoTime;
-    private final Durations latencies = new Durations();
+    private final LatencyHistogram latencies = new LatencyHistogram();
     private final Queue<Long> inFlightSince = new ConcurrentLinkedQueue<>();
 
     /** @param nanoTime thread-safe */
-    public TimedDisk(Disk real, LongSupplier nanoTime) {
-        super(real);
+    public TimedDisk(Disk delegate, LongSupplier nanoTime) {
+        super(delegate);
         this.nanoTime = nanoTime;
     }
 
-    Durations latencies() {
+    LatencyHistogram latencies() {
         return latencies;
     }
 
@@ -41,8 +41,8 @@ public final class TimedDisk extends WrappedDisk {
     }
 
     private final class TimedFile extends WrappedDisk.File {
-        TimedFile(DiskFile real) {
-            super(real);
+        TimedFile(DiskFile delegate) {
+            super(delegate);
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.odradek.broker.http;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.odradek.broker.health.Probe;
+import io.odradek.broker.health.HealthCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Metrics and health over HTTP. Thread-safe. */
 public final class HttpEndpoints implements HttpHandler {
     private final Supplier<PrometheusMeterRegistry> metrics;
-    private final Function<Probe, List<String>> against;
+    private final Function<HealthCheck, List<String>> problems;
 
     /** One scrape at a time bounds what they cost. */
     private final ReentrantLock scraping = new ReentrantLock();
@@ -25,38 +25,38 @@ public final class HttpEndpoints implements HttpHandler {
 
     /**
      * @param metrics asked once, at the first scrape: a node that nobody scrapes does not pay for them
-     * @param against reasons why a probe fails; may block
+     * @param problems reasons why a probe fails; may block
      */
-    public HttpEndpoints(Supplier<PrometheusMeterRegistry> metrics, Function<Probe, List<String>> against) {
+    public HttpEndpoints(Supplier<PrometheusMeterRegistry> metrics, Function<HealthCheck, List<String>> problems) {
         this.metrics = metrics;
-        this.against = against;
+        this.problems = problems;
     }
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         if (path.startsWith("/metrics")) {
-            HttpPort.answer(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", scrape());
+            HttpListener.respond(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", scrape());
             return;
         }
-        for (Probe probe : Probe.values()) {
-            if (path.equals(probe.path()) || (probe == Probe.READY && path.equals("/health"))) {
-                List<String> reasons = against.apply(probe);
+        for (HealthCheck check : HealthCheck.values()) {
+            if (path.equals(check.path()) || (check == HealthCheck.READY && path.equals("/health"))) {
+                List<String> reasons = problems.apply(check);
                 // Programs compare the whole answer of /health/ready.
-                boolean explained = probe != Probe.READY
+                boolean verbose = check != HealthCheck.READY
                         || "verbose".equals(exchange.getRequestURI().getQuery());
-                String why = explained
+                String details = verbose
                         ? reasons.stream().map(reason -> reason + "\n").collect(Collectors.joining())
                         : "";
-                HttpPort.answer(exchange, reasons.isEmpty() ? 200 : 503, probe.verdict(reasons.isEmpty()) + "\n" + why);
+                HttpListener.respond(exchange, reasons.isEmpty() ? 200 : 503, check.statusText(reasons.isEmpty()) + "\n" + details);
                 return;
             }
         }
-        HttpPort.answer(
+        HttpListener.respond(
                 exchange,
                 404,
-                Stream.of(Probe.values())
-                        .map(Probe::path)
+                Stream.of(HealthCheck.values())
+                        .map(HealthCheck::path)
                         .collect(Collectors.joining(", ", "There are /metrics, ", ".\n")));
     }
 

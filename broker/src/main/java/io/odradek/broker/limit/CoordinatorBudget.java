@@ -36,7 +36,7 @@ public final class CoordinatorBudget {
     public final class Account {
         private long bytes;
         private boolean active;
-        private int mostReplicated = 1;
+        private int maxReplicasPerBroker = 1;
         private int ledWhenBalanced = 1;
 
         private Account() {}
@@ -49,12 +49,12 @@ public final class CoordinatorBudget {
             activePartitions.incrementAndGet();
         }
 
-        private void readPlacement(TopicImage placed) {
+        private void readPlacement(TopicImage topicImage) {
             Map<Integer, Integer> replicas = new HashMap<>();
-            placed.partitions()
+            topicImage.partitions()
                     .forEach(partition -> partition.replicas().forEach(id -> replicas.merge(id, 1, Integer::sum)));
-            mostReplicated = Collections.max(replicas.values());
-            ledWhenBalanced = placed.partitions().size() / replicas.size();
+            maxReplicasPerBroker = Collections.max(replicas.values());
+            ledWhenBalanced = topicImage.partitions().size() / replicas.size();
         }
 
         public void close() {
@@ -73,10 +73,10 @@ public final class CoordinatorBudget {
             }
         }
 
-        public boolean allows(Demand demand, long moreBytes) {
+        public boolean allows(AllocationKind kind, long moreBytes) {
             // A large existing group must not be refused because its partition was the first to load.
-            int partitions = Math.max(activePartitions.get(), demand == Demand.NEW ? 1 : ledWhenBalanced);
-            return budget.allows(demand, moreBytes, Math.min(1, (double) partitions / mostReplicated));
+            int partitions = Math.max(activePartitions.get(), kind == AllocationKind.NEW ? 1 : ledWhenBalanced);
+            return budget.allows(kind, moreBytes, Math.min(1, (double) partitions / maxReplicasPerBroker));
         }
 
         /** See {@link HeapBudget#refuse}. */

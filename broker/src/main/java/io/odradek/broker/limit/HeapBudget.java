@@ -1,6 +1,6 @@
 package io.odradek.broker.limit;
 
-import io.odradek.broker.net.QuietLog;
+import io.odradek.broker.net.RateLimitedLogger;
 import io.odradek.controller.image.config.LimitKeys;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * so each event loop can exceed the limit by one request.
  */
 public final class HeapBudget {
-    private final QuietLog warnings = new QuietLog(LoggerFactory.getLogger(HeapBudget.class));
+    private final RateLimitedLogger warnings = new RateLimitedLogger(LoggerFactory.getLogger(HeapBudget.class));
     private final AtomicLong used = new AtomicLong();
     private final String setting;
     private final long limitBytes;
@@ -34,13 +34,13 @@ public final class HeapBudget {
         used.addAndGet(bytes);
     }
 
-    public boolean allows(Demand demand, long bytes) {
-        return allows(demand, bytes, 1);
+    public boolean allows(AllocationKind kind, long bytes) {
+        return allows(kind, bytes, 1);
     }
 
     /** @param share the fraction of the limit that is available */
-    boolean allows(Demand demand, long bytes, double share) {
-        return (double) (used.get() + bytes) <= (double) limitBytes * share * demand.fraction();
+    boolean allows(AllocationKind kind, long bytes, double share) {
+        return (double) (used.get() + bytes) <= (double) limitBytes * share * kind.fraction();
     }
 
     /** Logs a rate-limited warning that {@code what} was refused, and returns it for the client. */

@@ -3,7 +3,7 @@ package io.odradek.broker.metadata;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.controller.image.Served;
+import io.odradek.controller.image.ServedOffsetCodec;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * A broker's life as the active controller sees it: registered, alive, unfenced, and in the end
  * shut down in order. The stream it holds is what the controller watches; when the stream breaks or
  * the controller changes, the session re-attaches with the epoch it has. Confined to the control
- * shard, but for {@link #brokerEpoch}, {@link #isCountedOn}, {@link #isInService} and the futures.
+ * shard, but for {@link #brokerEpoch}, {@link #hasLease}, {@link #isInService} and the futures.
  */
-public final class BrokerSession implements ControllerSearch.Finder, MetadataListener {
+public final class BrokerSession implements ActiveControllerSearch.SearchListener, MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSession.class);
     private static final long NO_EPOCH = -1;
 
@@ -39,93 +39,93 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     private static final long EAGER_HEARTBEAT_MS = 20;
 
     /** A controller that misses so many heartbeats, and is silent for so long, is searched for. */
-    private static final int HEARTBEATS_MISSED = 3;
+    private static final int MAX_MISSED_HEARTBEATS = 3;
 
-    private static final long SILENT_MS = 1000;
+    private static final long MIN_RESPONSE_TIMEOUT_MS = 1000;
 
     /** A controller that said no is not asked again at once. */
-    private static final long REFUSED_RETRY_MS = 200;
+    private static final long REJECTION_BACKOFF_MS = 200;
 
     /** A stop that loses its controller gives it so long to come back: it may be stopping, too. */
-    private static final long ORPHANED_STOP_MS = 2000;
+    private static final long SHUTDOWN_RECONNECT_TIMEOUT_MS = 2000;
 
     /** How old a copy of a disk may be at the most before it is told from the disk itself. */
-    private static final long REMEMBER_MS = 30_000;
+    private static final long SERVED_OFFSET_INTERVAL_MS = 30_000;
 
     private final Shard shard;
     private final ControlTransport transport;
     private final MetadataView view;
-    private final DirectoryMemory memory;
+    private final ServedOffsetStore servedOffsetStore;
     private final ReplicaReportQueue reports;
-    private final SessionSettings settings;
-    private final LongConsumer committed;
+    private final BrokerSessionSettings settings;
+    private final LongConsumer onCommittedOffset;
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<Void> unfenced = new CompletableFuture<>();
     private final CompletableFuture<Void> shutDown = new CompletableFuture<>();
     private final CompletableFuture<RuntimeException> expelled = new CompletableFuture<>();
-    private final ControllerSearch search;
+    private final ActiveControllerSearch search;
     private ControlTransport.@Nullable Stream<SessionRequest> stream;
     private volatile long brokerEpoch = NO_EPOCH;
-    private volatile long countedOnUntilNanos;
+    private volatile long leaseUntilNanos;
     private volatile long inServiceUntilNanos;
 
     /** Up to where the controller had metadata when it last counted on this broker. */
-    private volatile long countedOnAtOffset;
+    private volatile long leaseMetadataOffset;
 
     private @Nullable HealthExchange health;
     private long heartbeatNanos;
     private long unfenceAtOffset = Long.MAX_VALUE;
     private long registerByNanos;
     private boolean attached;
-    private boolean awaitsAnswer;
+    private boolean awaitingResponse;
     private boolean fenced = true;
     private boolean stopping;
-    private boolean orphaned;
+    private boolean lostControllerWhileStopping;
     private boolean ended;
-    private long firstRefusedNanos = NO_EPOCH;
-    private String lastProblem = "nobody answered";
+    private long firstRejectionNanos = NO_EPOCH;
+    private String lastError = "nobody answered";
     private List<UUID> offlineLogDirs = List.of();
 
     /** Whether the last heartbeat had all that the controller is to hear at once. */
-    private boolean told = true;
+    private boolean upToDateReported = true;
 
     private List<UUID> cordonedLogDirs = List.of();
 
     /** What all directories durably remember, and what they are just being told. */
     private long servedOffset;
 
-    private boolean remembering;
-    private long rememberedNanos;
+    private boolean persistingServedOffset;
+    private long servedOffsetPersistedNanos;
     private Shard.@Nullable Timer nextHeartbeat;
-    private Shard.@Nullable Timer silence;
+    private Shard.@Nullable Timer responseTimer;
 
     /**
-     * @param committed told up to where the controller has committed metadata
+     * @param onCommittedOffset told up to where the controller has committed metadata
      */
     public BrokerSession(
             Shard shard,
             ControlTransport transport,
             MetadataView view,
-            DirectoryMemory memory,
+            ServedOffsetStore servedOffsetStore,
             ReplicaReportQueue reports,
-            SessionSettings settings,
-            LongConsumer committed) {
-        this.committed = committed;
-        this.memory = memory;
+            BrokerSessionSettings settings,
+            LongConsumer onCommittedOffset) {
+        this.onCommittedOffset = onCommittedOffset;
+        this.servedOffsetStore = servedOffsetStore;
         this.reports = reports;
         this.shard = shard;
         this.transport = transport;
         this.view = view;
         this.settings = settings;
-        this.search = new ControllerSearch(
+        this.search = new ActiveControllerSearch(
                 shard,
                 transport,
                 settings.retryMs(),
-                silentMs(),
+                responseTimeoutMs(),
                 () -> SessionRequest.newBuilder().setRegister(registration()).build(),
                 this);
-        this.countedOnUntilNanos = shard.nanoTime();
-        this.inServiceUntilNanos = countedOnUntilNanos;
+        this.leaseUntilNanos = shard.nanoTime();
+        this.inServiceUntilNanos = leaseUntilNanos;
         view.addListener(this);
     }
 
@@ -137,7 +137,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     /** Begins to register. */
     public void start() {
         shard.execute(() -> {
-            reports.onUnsent(() -> heartbeatSoon(0));
+            reports.onUnsent(() -> scheduleHeartbeat(0));
             registerByNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.registrationTimeoutMs());
             open();
         });
@@ -155,8 +155,8 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
      *
      * @param nanoTime now, as {@link Shard#nanoTime} tells it
      */
-    public boolean isCountedOn(long nanoTime) {
-        return countedOnUntilNanos - nanoTime > 0 && view.current().offset() >= countedOnAtOffset;
+    public boolean hasLease(long nanoTime) {
+        return leaseUntilNanos - nanoTime > 0 && view.current().offset() >= leaseMetadataOffset;
     }
 
     /**
@@ -190,8 +190,8 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     public void offlineLogDirs(List<UUID> ids) {
         shard.execute(() -> {
             offlineLogDirs = List.copyOf(ids);
-            told = false;
-            heartbeatSoon(0);
+            upToDateReported = false;
+            scheduleHeartbeat(0);
         });
     }
 
@@ -199,7 +199,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
     public void cordonedLogDirs(List<UUID> ids) {
         shard.execute(() -> {
             cordonedLogDirs = List.copyOf(ids);
-            heartbeatSoon(0);
+            scheduleHeartbeat(0);
         });
     }
 
@@ -209,20 +209,20 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
      */
     public CompletableFuture<Void> shutDown(long timeoutMs) {
         shard.execute(() -> {
-            outOfService();
+            markOutOfService();
             if (ended || brokerEpoch == NO_EPOCH) {
-                end();
+                close();
                 return;
             }
             stopping = true;
-            heartbeatSoon(0);
-            shard.schedule(this::end, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+            scheduleHeartbeat(0);
+            shard.schedule(this::close, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
         });
         return shutDown;
     }
 
-    private long silentMs() {
-        return Math.max(SILENT_MS, HEARTBEATS_MISSED * settings.heartbeatMs());
+    private long responseTimeoutMs() {
+        return Math.max(MIN_RESPONSE_TIMEOUT_MS, MAX_MISSED_HEARTBEATS * settings.heartbeatMs());
     }
 
     private void open() {
@@ -231,15 +231,15 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         }
         if (brokerEpoch == NO_EPOCH && shard.nanoTime() - registerByNanos > 0) {
             fail(
-                    firstRefusedNanos != NO_EPOCH
-                            ? lastProblem
+                    firstRejectionNanos != NO_EPOCH
+                            ? lastError
                             : "No active controller took this broker in within %d ms (initial.broker.registration.timeout.ms); last: %s"
-                                    .formatted(settings.registrationTimeoutMs(), lastProblem));
+                                    .formatted(settings.registrationTimeoutMs(), lastError));
             return;
         }
         attached = false;
         stream = transport.session(this);
-        awaitAnswer();
+        startResponseTimer();
         stream.send(SessionRequest.newBuilder().setRegister(registration()).build());
     }
 
@@ -250,13 +250,13 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                 .setIncarnationId(Uuids.toProto(settings.incarnationId()))
                 .setRack(settings.rack())
                 .addAllLogDirs(Uuids.toProto(onlineLogDirs()))
-                .addAllServed(Served.toProto(settings.served()))
-                .setHasOfflineLogDirs(settings.beganWithoutSome() || !offlineLogDirs.isEmpty())
+                .addAllServed(ServedOffsetCodec.toProto(settings.servedOffsets()))
+                .setHasOfflineLogDirs(settings.startedWithOfflineDirs() || !offlineLogDirs.isEmpty())
                 .setSessionTimeoutMs(settings.sessionTimeoutMs())
                 .setSuspectTimeoutMs(settings.suspectTimeoutMs())
-                .setUncleanShutdown(!settings.lackingRecords().isEmpty() && brokerEpoch == NO_EPOCH)
-                .addAllUncleanLogDirs(Uuids.toProto(settings.lackingRecords()))
-                .addAllHistoryIds(memory.histories())
+                .setUncleanShutdown(!settings.uncleanLogDirs().isEmpty() && brokerEpoch == NO_EPOCH)
+                .addAllUncleanLogDirs(Uuids.toProto(settings.uncleanLogDirs()))
+                .addAllHistoryIds(servedOffsetStore.histories())
                 .setPreviousBrokerEpoch(brokerEpoch);
         for (BrokerImage.Endpoint endpoint : settings.endpoints()) {
             register.addEndpoints(Endpoint.newBuilder()
@@ -274,43 +274,43 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                 .toList();
     }
 
-    private void awaitAnswer() {
-        awaitsAnswer = true;
-        silence = shard.schedule(search::begin, TimeUnit.MILLISECONDS.toNanos(silentMs()));
+    private void startResponseTimer() {
+        awaitingResponse = true;
+        responseTimer = shard.schedule(search::start, TimeUnit.MILLISECONDS.toNanos(responseTimeoutMs()));
     }
 
     /** The answer is there, or nobody will give it. */
-    private void awaitNothing() {
-        awaitsAnswer = false;
-        search.end();
-        if (silence != null) {
-            silence.cancel();
-            silence = null;
+    private void cancelResponseTimer() {
+        awaitingResponse = false;
+        search.cancel();
+        if (responseTimer != null) {
+            responseTimer.cancel();
+            responseTimer = null;
         }
     }
 
     @Override
-    public void found(ControlTransport.Stream<SessionRequest> other) {
+    public void onFound(ControlTransport.Stream<SessionRequest> other) {
         LOG.info("The controller does not answer; another leads now.");
         if (stream != null) {
-            stream.forsake();
+            stream.abortConnection();
         }
         stream = other;
-        detached();
+        markDetached();
     }
 
-    private void outOfService() {
+    private void markOutOfService() {
         inServiceUntilNanos = shard.nanoTime();
     }
 
-    private void detached() {
+    private void markDetached() {
         attached = false;
-        countedOnUntilNanos = shard.nanoTime();
+        leaseUntilNanos = shard.nanoTime();
     }
 
     @Override
-    public void message(SessionResponse response) {
-        awaitNothing();
+    public void onMessage(SessionResponse response) {
+        cancelResponseTimer();
         switch (response.getMessageCase()) {
             case REGISTERED -> onRegistered(response.getRegistered());
             case HEARTBEAT_ACK -> onAck(response.getHeartbeatAck());
@@ -320,51 +320,51 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         }
     }
 
-    private void onRegistered(Registered answer) {
-        if (brokerEpoch != answer.getBrokerEpoch()) {
+    private void onRegistered(Registered response) {
+        if (brokerEpoch != response.getBrokerEpoch()) {
             LOG.info(
                     "Registered as broker {} with epoch {} at controller {}.",
                     settings.brokerId(),
-                    answer.getBrokerEpoch(),
-                    answer.getControllerId());
+                    response.getBrokerEpoch(),
+                    response.getControllerId());
         }
         attached = true;
         reports.resendAll();
-        if (!answer.getHistoryId().isEmpty()) {
-            memory.joined(answer.getHistoryId());
+        if (!response.getHistoryId().isEmpty()) {
+            servedOffsetStore.setHistory(response.getHistoryId());
         }
-        firstRefusedNanos = NO_EPOCH;
-        brokerEpoch = answer.getBrokerEpoch();
-        unfenceAtOffset = answer.getUnfenceAtOffset();
+        firstRejectionNanos = NO_EPOCH;
+        brokerEpoch = response.getBrokerEpoch();
+        unfenceAtOffset = response.getUnfenceAtOffset();
         registered.complete(null);
-        answer.getWarningsList().forEach(LOG::warn);
+        response.getWarningsList().forEach(LOG::warn);
         if (servedOffset < brokerEpoch) {
-            remember(brokerEpoch);
+            persistServedOffset(brokerEpoch);
         }
-        heartbeatSoon(0);
+        scheduleHeartbeat(0);
     }
 
     /** Before anybody counts on this broker, and now and then while it takes records. */
-    private void remember(long metadataOffset) {
-        if (remembering) {
+    private void persistServedOffset(long metadataOffset) {
+        if (persistingServedOffset) {
             return;
         }
-        remembering = true;
-        rememberedNanos = shard.nanoTime();
-        memory.remember(metadataOffset, all -> {
-            remembering = false;
-            if (all) {
+        persistingServedOffset = true;
+        servedOffsetPersistedNanos = shard.nanoTime();
+        servedOffsetStore.persist(metadataOffset, allPersisted -> {
+            persistingServedOffset = false;
+            if (allPersisted) {
                 servedOffset = metadataOffset;
             }
             if (fenced) {
-                told = false;
-                heartbeatSoon(0);
+                upToDateReported = false;
+                scheduleHeartbeat(0);
             }
         });
     }
 
     private void onAck(HeartbeatAck ack) {
-        committed.accept(ack.getMetadataOffset());
+        onCommittedOffset.accept(ack.getMetadataOffset());
         if (health != null) {
             health.onVerdict(ack.getHealth());
         }
@@ -377,43 +377,43 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                             : "This broker is unfenced. Transitioning from RECOVERY to RUNNING.");
         }
         if (fenced) {
-            countedOnUntilNanos = shard.nanoTime();
-            outOfService();
+            leaseUntilNanos = shard.nanoTime();
+            markOutOfService();
         } else {
-            countedOnAtOffset = ack.getMetadataOffset();
-            countedOnUntilNanos = heartbeatNanos + TimeUnit.MILLISECONDS.toNanos(settings.suspectTimeoutMs());
+            leaseMetadataOffset = ack.getMetadataOffset();
+            leaseUntilNanos = heartbeatNanos + TimeUnit.MILLISECONDS.toNanos(settings.suspectTimeoutMs());
             if (!stopping) {
-                inServiceUntilNanos = countedOnUntilNanos;
+                inServiceUntilNanos = leaseUntilNanos;
             }
             unfenced.complete(null);
-            if (memory.isOutdated()
-                    && shard.nanoTime() - rememberedNanos >= TimeUnit.MILLISECONDS.toNanos(REMEMBER_MS)) {
-                remember(view.current().offset());
+            if (servedOffsetStore.hasNewRecords()
+                    && shard.nanoTime() - servedOffsetPersistedNanos >= TimeUnit.MILLISECONDS.toNanos(SERVED_OFFSET_INTERVAL_MS)) {
+                persistServedOffset(view.current().offset());
             }
         }
         if (stopping && ack.getShouldShutDown()) {
-            end();
+            close();
             return;
         }
-        if (!told || reports.hasUnsent()) {
-            heartbeatSoon(0);
+        if (!upToDateReported || reports.hasUnsent()) {
+            scheduleHeartbeat(0);
             return;
         }
         boolean eager = stopping || (fenced && view.current().offset() >= unfenceAtOffset);
-        heartbeatSoon(eager ? EAGER_HEARTBEAT_MS : settings.heartbeatMs());
+        scheduleHeartbeat(eager ? EAGER_HEARTBEAT_MS : settings.heartbeatMs());
     }
 
     private void onRefused(Refused refused) {
         ErrorCode error = ErrorCode.forCode(refused.getErrorCode());
-        boolean isNew = !lastProblem.equals(refused.getMessage());
-        lastProblem = refused.getMessage();
+        boolean isNew = !lastError.equals(refused.getMessage());
+        lastError = refused.getMessage();
         switch (error) {
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
                 LOG.warn("The controller forgot this broker's epoch: {}", refused.getMessage());
                 brokerEpoch = NO_EPOCH;
                 registerByNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.registrationTimeoutMs());
                 fenced = true;
-                outOfService();
+                markOutOfService();
             }
             case REQUEST_TIMED_OUT, UNKNOWN_SERVER_ERROR -> {
                 if (isNew) {
@@ -427,7 +427,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                 }
                 registerByNanos = Math.min(
                         registerByNanos,
-                        firstRefusalNanos() + TimeUnit.MILLISECONDS.toNanos(settings.sessionTimeoutMs() + 1000));
+                        firstRejectionTime() + TimeUnit.MILLISECONDS.toNanos(settings.sessionTimeoutMs() + 1000));
             }
             case INCONSISTENT_CLUSTER_ID -> {
                 if (unfenced.isDone()) {
@@ -444,52 +444,52 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         if (stream != null) {
             stream.cancel();
         }
-        reopen(REFUSED_RETRY_MS);
+        reopen(REJECTION_BACKOFF_MS);
     }
 
-    private long firstRefusalNanos() {
-        if (firstRefusedNanos == NO_EPOCH) {
-            firstRefusedNanos = shard.nanoTime();
+    private long firstRejectionTime() {
+        if (firstRejectionNanos == NO_EPOCH) {
+            firstRejectionNanos = shard.nanoTime();
         }
-        return firstRefusedNanos;
+        return firstRejectionNanos;
     }
 
-    private void fail(String why) {
+    private void fail(String reason) {
         ended = true;
-        outOfService();
-        awaitNothing();
+        markOutOfService();
+        cancelResponseTimer();
         cancelTimer();
         if (stream != null) {
             stream.cancel();
         }
-        RuntimeException failure = new RegistrationRefusedException(why);
+        RuntimeException failure = new RegistrationRefusedException(reason);
         registered.completeExceptionally(failure);
         unfenced.completeExceptionally(failure);
         shutDown.complete(null);
     }
 
     @Override
-    public void ended(String why) {
-        lastProblem = why;
-        LOG.debug("The session's stream ended ({}); opening another.", why);
+    public void onEnded(String reason) {
+        lastError = reason;
+        LOG.debug("The session's stream ended ({}); opening another.", reason);
         reopen(settings.retryMs());
     }
 
     private void reopen(long delayMs) {
         stream = null;
-        detached();
-        awaitNothing();
+        markDetached();
+        cancelResponseTimer();
         cancelTimer();
-        if (stopping && !orphaned) {
-            orphaned = true;
-            shard.schedule(this::end, TimeUnit.MILLISECONDS.toNanos(ORPHANED_STOP_MS));
+        if (stopping && !lostControllerWhileStopping) {
+            lostControllerWhileStopping = true;
+            shard.schedule(this::close, TimeUnit.MILLISECONDS.toNanos(SHUTDOWN_RECONNECT_TIMEOUT_MS));
         }
         if (!ended) {
             shard.schedule(this::open, TimeUnit.MILLISECONDS.toNanos(delayMs));
         }
     }
 
-    private void heartbeatSoon(long delayMs) {
+    private void scheduleHeartbeat(long delayMs) {
         cancelTimer();
         if (delayMs == 0) {
             heartbeat();
@@ -507,12 +507,12 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
 
     /** One at a time: whatever changed meanwhile is told when the answer is there. */
     private void heartbeat() {
-        if (!attached || awaitsAnswer || ended || stream == null) {
+        if (!attached || awaitingResponse || ended || stream == null) {
             return;
         }
-        awaitAnswer();
+        startResponseTimer();
         heartbeatNanos = shard.nanoTime();
-        told = true;
+        upToDateReported = true;
         Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
         if (health != null) {
             health.report().ifPresent(heartbeat::setHealth);
@@ -521,7 +521,7 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
                 .setHeartbeat(heartbeat
                         .setBrokerEpoch(brokerEpoch)
                         .setMetadataOffset(view.current().offset())
-                        .setWantFence(fenced && remembering)
+                        .setWantFence(fenced && persistingServedOffset)
                         .setServedOffset(servedOffset)
                         .setWantShutdown(stopping)
                         .setReplicaReports(reports.nextBatch())
@@ -535,20 +535,20 @@ public final class BrokerSession implements ControllerSearch.Finder, MetadataLis
         boolean justCaughtUp =
                 image.offset() >= unfenceAtOffset && delta.before().offset() < unfenceAtOffset;
         if (fenced && justCaughtUp) {
-            heartbeatSoon(0);
+            scheduleHeartbeat(0);
         }
     }
 
     @Override
-    public void onAwaited() {
-        told = false;
-        heartbeatSoon(0);
+    public void onAckRequested() {
+        upToDateReported = false;
+        scheduleHeartbeat(0);
     }
 
-    private void end() {
+    private void close() {
         if (!ended) {
             ended = true;
-            awaitNothing();
+            cancelResponseTimer();
             cancelTimer();
             if (stream != null) {
                 stream.send(SessionRequest.newBuilder()

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * The way to the active controller: gRPC in production, the simulated network in tests. Finds the
  * active controller and follows it when it changes: a NotController answer is never shown to
  * callers of the unary methods; they are tried again, at other controllers too, until one leads or
- * their time is up. Requests with an id ({@link RequestIds}) take effect once, however often they
+ * their time is up. Requests with an id ({@link RequestIdGenerator}) take effect once, however often they
  * are tried.
  *
  * <p>Thread-safe. Futures and stream callbacks come on the control shard. A future fails with
@@ -36,17 +36,17 @@ public interface ControlTransport extends AutoCloseable {
     CompletableFuture<ForwardResponse> forward(ForwardRequest request, long timeoutMs);
 
     /** Opens a session stream with the controller believed to lead. */
-    Stream<SessionRequest> session(Incoming<SessionResponse> incoming);
+    Stream<SessionRequest> session(StreamListener<SessionResponse> listener);
 
     /**
      * As {@link #session}, while the controller that holds the session does not answer: with another,
      * each time the next; empty if there is no other. The first to send anything but a refusal to
      * lead is believed to lead from then on.
      */
-    Optional<Stream<SessionRequest>> sessionElsewhere(Incoming<SessionResponse> incoming);
+    Optional<Stream<SessionRequest>> sessionWithAnotherController(StreamListener<SessionResponse> listener);
 
     /** Opens a metadata stream with the controller believed to lead. */
-    Stream<MetadataRequest> metadata(MetadataRequest request, Incoming<MetadataUpdate> incoming);
+    Stream<MetadataRequest> metadata(MetadataRequest request, StreamListener<MetadataUpdate> listener);
 
     @Override
     void close();
@@ -65,18 +65,18 @@ public interface ControlTransport extends AutoCloseable {
          * Drops the stream, and ends whatever else is under way to the same controller, which does
          * not answer.
          */
-        void forsake();
+        void abortConnection();
     }
 
     /** Hears what comes in over a stream. */
-    interface Incoming<T> {
+    interface StreamListener<T> {
         /** A message; NotController answers are not shown, they end the stream. */
-        void message(T message);
+        void onMessage(T message);
 
         /**
-         * The stream ended and will not come back; open another after a short pause. {@code why} is
+         * The stream ended and will not come back; open another after a short pause. {@code reason} is
          * for the log.
          */
-        void ended(String why);
+        void onEnded(String reason);
     }
 }

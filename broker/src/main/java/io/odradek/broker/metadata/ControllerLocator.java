@@ -20,7 +20,7 @@ final class ControllerLocator {
     private HostPort target;
     private HostPort session;
     private int hintTerm = -1;
-    private int asked;
+    private int contacted;
 
     /**
      * @param known controllers to try, never empty
@@ -37,18 +37,18 @@ final class ControllerLocator {
         return target;
     }
 
-    /** {@code asked} does not lead; true when it told a better address to try at once. */
-    synchronized boolean notController(HostPort asked, NotController answer) {
-        learn(answer.getControllersList());
-        if (!asked.equals(target)) {
+    /** {@code contacted} does not lead; true when it told a better address to try at once. */
+    synchronized boolean notController(HostPort contacted, NotController response) {
+        updateControllers(response.getControllersList());
+        if (!contacted.equals(target)) {
             return true;
         }
-        HostPort hinted = new HostPort(answer.getLeaderHost(), answer.getLeaderPort());
-        if (answer.getLeaderId() >= 0
+        HostPort hinted = new HostPort(response.getLeaderHost(), response.getLeaderPort());
+        if (response.getLeaderId() >= 0
                 && !hinted.host().isEmpty()
-                && !hinted.equals(asked)
-                && answer.getLeaderTerm() >= hintTerm) {
-            hintTerm = answer.getLeaderTerm();
+                && !hinted.equals(contacted)
+                && response.getLeaderTerm() >= hintTerm) {
+            hintTerm = response.getLeaderTerm();
             if (!known.contains(hinted)) {
                 List<HostPort> more = new ArrayList<>(known);
                 more.add(hinted);
@@ -57,12 +57,12 @@ final class ControllerLocator {
             target = hinted;
             return true;
         }
-        next(asked);
+        next(contacted);
         return false;
     }
 
     /** These are the controllers now; none: whoever answered does not know. */
-    synchronized void learn(List<Controller> controllers) {
+    synchronized void updateControllers(List<Controller> controllers) {
         if (controllers.isEmpty()) {
             return;
         }
@@ -72,36 +72,36 @@ final class ControllerLocator {
         known = List.copyOf(all);
     }
 
-    /** {@code asked} did not answer; another is asked next. */
-    synchronized void unreachable(HostPort asked) {
-        if (asked.equals(target)) {
-            next(asked);
+    /** {@code contacted} did not answer; another is asked next. */
+    synchronized void unreachable(HostPort contacted) {
+        if (contacted.equals(target)) {
+            next(contacted);
         }
     }
 
     /** The broker's session stream goes to this controller. */
-    synchronized void sessionAt(HostPort controller) {
+    synchronized void setSessionController(HostPort controller) {
         session = controller;
     }
 
     /** One that does not hold the session, each time the next. It may be the target: another call may have found the new leader. */
-    synchronized Optional<HostPort> another() {
+    synchronized Optional<HostPort> nextCandidate() {
         for (int i = 0; i < known.size(); i++) {
-            asked = (asked + 1) % known.size();
-            if (!known.get(asked).equals(session)) {
-                return Optional.of(known.get(asked));
+            contacted = (contacted + 1) % known.size();
+            if (!known.get(contacted).equals(session)) {
+                return Optional.of(known.get(contacted));
             }
         }
         return Optional.empty();
     }
 
     /** {@code leader} speaks as the active controller does. */
-    synchronized void found(HostPort leader) {
+    synchronized void setActive(HostPort leader) {
         target = leader;
     }
 
-    private void next(HostPort asked) {
-        int index = known.indexOf(asked);
+    private void next(HostPort contacted) {
+        int index = known.indexOf(contacted);
         target = known.get((index + 1) % known.size());
     }
 

@@ -43,13 +43,13 @@ public final class GrpcControlTransport implements ControlTransport {
     private static final int ENVELOPE_BYTES = 1 << 20;
 
     /** Above it, channels to former controllers are closed. */
-    private static final int CHANNELS_KEPT = 16;
+    private static final int MAX_CHANNELS = 16;
 
     /** The shortest gRPC allows: sessions notice sooner that nobody answers. */
     private static final int KEEP_ALIVE_S = 10;
 
     /** Requests that await a controller; more fail at once. */
-    private static final int CALLS_MAX = 4096;
+    private static final int MAX_PENDING_CALLS = 4096;
 
     private final Shard shard;
     private final ControllerLocator locator;
@@ -90,7 +90,7 @@ public final class GrpcControlTransport implements ControlTransport {
                 ControlServiceGrpc.getAlterPartitionMethod(),
                 request,
                 UnaryOperator.identity(),
-                Refusals::in,
+                NotControllerErrors::from,
                 2 * attemptTimeoutMs,
                 attemptTimeoutMs);
     }
@@ -100,8 +100,8 @@ public final class GrpcControlTransport implements ControlTransport {
         return call(
                 ControlServiceGrpc.getAllocateProducerIdsMethod(),
                 request,
-                RequestIds::again,
-                Refusals::in,
+                RequestIdGenerator::asRetry,
+                NotControllerErrors::from,
                 5 * attemptTimeoutMs,
                 attemptTimeoutMs);
     }
@@ -111,90 +111,90 @@ public final class GrpcControlTransport implements ControlTransport {
         return call(
                 ControlServiceGrpc.getForwardMethod(),
                 request,
-                RequestIds::again,
-                Refusals::in,
+                RequestIdGenerator::asRetry,
+                NotControllerErrors::from,
                 timeoutMs,
-                waitsForOthers(request) ? timeoutMs : attemptTimeoutMs);
+                isVoterChange(request) ? timeoutMs : attemptTimeoutMs);
     }
 
     /** A new voter is awaited until it has caught up; asking again would not make it faster. */
-    private static boolean waitsForOthers(ForwardRequest request) {
+    private static boolean isVoterChange(ForwardRequest request) {
         return request.getApiKey() == ApiKey.ADD_RAFT_VOTER.id()
                 || request.getApiKey() == ApiKey.REMOVE_RAFT_VOTER.id();
     }
 
     /**
-     * @param again makes of it what is asked when the last answer may have got lost
+     * @param markAsRetry makes of it what is asked when the last answer may have got lost
      * @param timeoutMs how long to try
-     * @param patienceMs how long one controller may take
+     * @param perAttemptTimeoutMs how long one controller may take
      */
     private <Q, R> CompletableFuture<R> call(
             MethodDescriptor<Q, R> method,
             Q request,
-            UnaryOperator<Q> again,
-            NotControllerIn<R> refusal,
+            UnaryOperator<Q> markAsRetry,
+            NotControllerExtractor<R> notControllerOf,
             long timeoutMs,
-            long patienceMs) {
-        if (closed || calls.incrementAndGet() > CALLS_MAX) {
+            long perAttemptTimeoutMs) {
+        if (closed || calls.incrementAndGet() > MAX_PENDING_CALLS) {
             calls.decrementAndGet();
             CompletableFuture<R> result = new CompletableFuture<>();
             shard.execute(() -> result.completeExceptionally(new ControllerUnavailableException(
                     closed
                             ? "this broker is shutting down"
-                            : CALLS_MAX + " requests await the controller" + " already")));
+                            : MAX_PENDING_CALLS + " requests await the controller" + " already")));
             return result;
         }
         long deadlineNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         prune();
-        return new UnaryCall<>(this, method, request, again, refusal, deadlineNanos, patienceMs)
+        return new RetryingControllerCall<>(this, method, request, markAsRetry, notControllerOf, deadlineNanos, perAttemptTimeoutMs)
                 .start()
                 .whenComplete((_, _) -> calls.decrementAndGet());
     }
 
     /** Finds the refusal in an answer, if it is one. */
-    interface NotControllerIn<R> {
-        Optional<io.odradek.wire.control.NotController> find(R answer);
+    interface NotControllerExtractor<R> {
+        Optional<io.odradek.wire.control.NotController> find(R response);
     }
 
     @Override
-    public Stream<SessionRequest> session(Incoming<SessionResponse> incoming) {
+    public Stream<SessionRequest> session(StreamListener<SessionResponse> listener) {
         HostPort target = locator.target();
-        locator.sessionAt(target);
-        return session(target, incoming);
+        locator.setSessionController(target);
+        return session(target, listener);
     }
 
     @Override
-    public Optional<Stream<SessionRequest>> sessionElsewhere(Incoming<SessionResponse> incoming) {
-        return locator.another().map(address -> session(address, incoming));
+    public Optional<Stream<SessionRequest>> sessionWithAnotherController(StreamListener<SessionResponse> listener) {
+        return locator.nextCandidate().map(address -> session(address, listener));
     }
 
-    private Stream<SessionRequest> session(HostPort at, Incoming<SessionResponse> incoming) {
-        return new GrpcStream<>(this, at, ControlServiceGrpc.getSessionMethod(), learning(at, incoming), Refusals::in)
+    private Stream<SessionRequest> session(HostPort address, StreamListener<SessionResponse> listener) {
+        return new GrpcControlStream<>(this, address, ControlServiceGrpc.getSessionMethod(), trackControllers(address, listener), NotControllerErrors::from)
                 .open();
     }
 
     /** Notes where the controllers are, whenever the active one says it. */
-    private Incoming<SessionResponse> learning(HostPort at, Incoming<SessionResponse> incoming) {
-        return new Incoming<>() {
+    private StreamListener<SessionResponse> trackControllers(HostPort address, StreamListener<SessionResponse> listener) {
+        return new StreamListener<>() {
             @Override
-            public void message(SessionResponse message) {
-                locator.sessionAt(at);
-                locator.learn(message.getRegistered().getControllersList());
-                locator.learn(message.getHeartbeatAck().getControllersList());
-                incoming.message(message);
+            public void onMessage(SessionResponse message) {
+                locator.setSessionController(address);
+                locator.updateControllers(message.getRegistered().getControllersList());
+                locator.updateControllers(message.getHeartbeatAck().getControllersList());
+                listener.onMessage(message);
             }
 
             @Override
-            public void ended(String why) {
-                incoming.ended(why);
+            public void onEnded(String reason) {
+                listener.onEnded(reason);
             }
         };
     }
 
     @Override
-    public Stream<MetadataRequest> metadata(MetadataRequest request, Incoming<MetadataUpdate> incoming) {
-        GrpcStream<MetadataRequest, MetadataUpdate> stream = new GrpcStream<>(
-                this, locator.target(), ControlServiceGrpc.getMetadataMethod(), incoming, Refusals::in);
+    public Stream<MetadataRequest> metadata(MetadataRequest request, StreamListener<MetadataUpdate> listener) {
+        GrpcControlStream<MetadataRequest, MetadataUpdate> stream = new GrpcControlStream<>(
+                this, locator.target(), ControlServiceGrpc.getMetadataMethod(), listener, NotControllerErrors::from);
         stream.open();
         stream.send(request);
         stream.complete();
@@ -225,27 +225,27 @@ public final class GrpcControlTransport implements ControlTransport {
         return channels.compute(address, this::usable);
     }
 
-    private ManagedChannel usable(HostPort address, @Nullable ManagedChannel known) {
-        if (known != null && known.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
-            return known;
+    private ManagedChannel usable(HostPort address, @Nullable ManagedChannel existing) {
+        if (existing != null && existing.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
+            return existing;
         }
-        if (known != null) {
-            known.shutdownNow();
+        if (existing != null) {
+            existing.shutdownNow();
         }
         return connect(address);
     }
 
     /** Ends whatever is under way to {@code address}. */
-    void forsake(HostPort address) {
+    void closeChannel(HostPort address) {
         Optional.ofNullable(channels.remove(address)).ifPresent(ManagedChannel::shutdownNow);
     }
 
     /** Forgets channels to where no controller is any more. */
     void prune() {
-        if (channels.size() > CHANNELS_KEPT) {
-            List<HostPort> known = locator.known();
+        if (channels.size() > MAX_CHANNELS) {
+            List<HostPort> existing = locator.known();
             for (HostPort address : List.copyOf(channels.keySet())) {
-                if (!known.contains(address)) {
+                if (!existing.contains(address)) {
                     Optional.ofNullable(channels.remove(address)).ifPresent(ManagedChannel::shutdown);
                 }
             }

@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
  * Follows the metadata log at the active controller, whichever that is, and publishes it. Confined
  * to the control shard.
  */
-public final class MetadataFollower implements ControlTransport.Incoming<MetadataUpdate> {
+public final class MetadataFollower implements ControlTransport.StreamListener<MetadataUpdate> {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataFollower.class);
 
     /** A message is awaited no longer. */
-    static final long SILENT_MS = 1000;
+    static final long STALL_TIMEOUT_MS = 1000;
 
     private final Shard shard;
     private final ControlTransport transport;
@@ -79,7 +79,7 @@ public final class MetadataFollower implements ControlTransport.Incoming<Metadat
      * somebody else leads by now, or the way there is broken: then it is asked for anew. On the
      * control shard.
      */
-    public void committed(long offset) {
+    public void onCommittedOffset(long offset) {
         if (checking || view.current().offset() >= offset) {
             return;
         }
@@ -90,12 +90,12 @@ public final class MetadataFollower implements ControlTransport.Incoming<Metadat
                 () -> {
                     checking = false;
                     if (awaited != null && awaited.equals(stream) && messages == before && !stopped) {
-                        LOG.info("No metadata came from the controller for {} ms; asking anew.", SILENT_MS);
+                        LOG.info("No metadata came from the controller for {} ms; asking anew.", STALL_TIMEOUT_MS);
                         awaited.cancel();
                         open();
                     }
                 },
-                TimeUnit.MILLISECONDS.toNanos(SILENT_MS));
+                TimeUnit.MILLISECONDS.toNanos(STALL_TIMEOUT_MS));
     }
 
     private void open() {
@@ -114,7 +114,7 @@ public final class MetadataFollower implements ControlTransport.Incoming<Metadat
 
     @Override
     @SuppressWarnings("CatchingUnchecked") // Whatever went wrong, the picture may be wrong now.
-    public void message(MetadataUpdate update) {
+    public void onMessage(MetadataUpdate update) {
         messages++;
         try {
             apply(update);
@@ -126,14 +126,14 @@ public final class MetadataFollower implements ControlTransport.Incoming<Metadat
 
     private void apply(MetadataUpdate update) {
         switch (update.getUpdateCase()) {
-            case SNAPSHOT -> part(update.getSnapshot());
-            case CHANGE -> change(update.getChange());
+            case SNAPSHOT -> applySnapshotPart(update.getSnapshot());
+            case CHANGE -> applyChange(update.getChange());
             case NOT_CONTROLLER, UPDATE_NOT_SET ->
                 LOG.warn("The controller sent a metadata update this version does not know;" + " upgrade this broker.");
         }
     }
 
-    private void part(SnapshotPart part) {
+    private void applySnapshotPart(SnapshotPart part) {
         if (part.getFirst()) {
             snapshot = new ImageBuilder(ClusterImage.EMPTY);
         }
@@ -141,7 +141,7 @@ public final class MetadataFollower implements ControlTransport.Incoming<Metadat
         if (builder == null) {
             throw new IllegalStateException("a snapshot of metadata began in its middle");
         }
-        builder.replay(known(part.getRecordsList()));
+        builder.replay(knownRecords(part.getRecordsList()));
         if (part.getLast()) {
             snapshot = null;
             ClusterImage before = view.current();
@@ -164,30 +164,30 @@ public final class MetadataFollower implements ControlTransport.Incoming<Metadat
     }
 
     /** Those that say something to this version. */
-    private static List<MetadataRecord> known(List<MetadataRecord> records) {
-        if (records.stream().allMatch(ImageBuilder::knows)) {
+    private static List<MetadataRecord> knownRecords(List<MetadataRecord> records) {
+        if (records.stream().allMatch(ImageBuilder::isKnownRecord)) {
             return records;
         }
         LOG.warn("The metadata log holds records that this version does not know; upgrade this broker"
                 + " to the version of the active controller.");
-        return records.stream().filter(ImageBuilder::knows).toList();
+        return records.stream().filter(ImageBuilder::isKnownRecord).toList();
     }
 
-    private void change(Change change) {
+    private void applyChange(Change change) {
         ClusterImage before = view.current();
         if (change.getOffset() <= before.offset()) {
             return;
         }
-        ImageBuilder builder = new ImageBuilder(before).replay(known(change.getRecordsList()));
+        ImageBuilder builder = new ImageBuilder(before).replay(knownRecords(change.getRecordsList()));
         view.publish(builder.delta(builder.build(change.getOffset(), change.getTerm())));
         if (change.getAwaited()) {
-            view.awaited();
+            view.notifyAckRequested();
         }
     }
 
     @Override
-    public void ended(String why) {
-        LOG.debug("The metadata stream ended ({}); opening another.", why);
+    public void onEnded(String reason) {
+        LOG.debug("The metadata stream ended ({}); opening another.", reason);
         stream = null;
         shard.schedule(this::open, TimeUnit.MILLISECONDS.toNanos(retryMs));
     }

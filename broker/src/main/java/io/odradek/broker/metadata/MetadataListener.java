@@ -13,5 +13,5 @@ public interface MetadataListener {
     void onMetadata(ClusterImage image, ImageDelta delta);
 
     /** The controller waits to hear that this broker knows what is current now. */
-    default void onAwaited() {}
+    default void onAckRequested() {}
 }

@@ -35,7 +35,7 @@ public final class MetadataView {
     }
 
     /** The controller waits to hear that this broker knows what is current now. */
-    void awaited() {
-        listeners.forEach(MetadataListener::onAwaited);
+    void notifyAckRequested() {
+        listeners.forEach(MetadataListener::onAckRequested);
     }
 }

@@ -19,6 +19,6 @@ public final class TopicNames {
 
     /** Topics the brokers keep their own state in. */
     public static boolean isInternal(String name) {
-        return CoordinatorTopics.has(name);
+        return CoordinatorTopics.contains(name);
     }
 }

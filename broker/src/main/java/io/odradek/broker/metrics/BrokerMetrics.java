@@ -25,16 +25,16 @@ public record BrokerMetrics(BooleanSupplier inService, List<Turn> loops) impleme
     public MetricSnapshots collect() {
         double busyNanos =
                 loops.stream().mapToLong(BrokerMetrics::busyNanos).average().orElse(0);
-        Families shown = new Families();
-        shown.gauge(
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.gauge(
                 "kafka_server_kafkaserver_brokerstate",
                 "3 while this broker is ready, else 1",
                 inService.getAsBoolean() ? RUNNING : STARTING);
-        shown.counters(
+        metrics.counters(
                 "kafka_network_socketserver_busy_seconds",
                 "Time in which the mean network thread ran, or waited for a processor",
                 Map.of(Labels.EMPTY, busyNanos / 1e9));
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 
     private static long busyNanos(Turn loop) {

@@ -23,11 +23,11 @@ public final class CertificateMetrics implements MultiCollector {
         expiries.get()
                 .forEach((listener, expiry) ->
                         values.put(Labels.of("listener", listener), (double) expiry.getEpochSecond()));
-        Families shown = new Families();
-        shown.gauges(
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.gauges(
                 "odradek_tls_certificate_expiry_timestamp_seconds",
                 "Unix time at which the first certificate of a listener's chain expires",
                 values);
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.telemetry.ClientReports;
-import io.odradek.broker.telemetry.Point;
+import io.odradek.broker.telemetry.ClientTelemetryStore;
+import io.odradek.broker.telemetry.ClientDataPoint;
 import io.odradek.log.dir.KafkaUuid;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -12,47 +12,47 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** What clients pushed (KIP-714), under names that cannot be taken for the node's own, whatever they sent. Thread-safe. */
-public record ClientMetrics(ClientReports reports) implements MultiCollector {
+public record ClientMetrics(ClientTelemetryStore reports) implements MultiCollector {
     private static final String STANDARD = "org.apache.kafka.";
     private static final String HELP = "As a client pushed it";
-    private static final Pattern OTHER_LETTERS = Pattern.compile("[^a-zA-Z0-9]+");
+    private static final Pattern INVALID_CHARS = Pattern.compile("[^a-zA-Z0-9]+");
 
     /** Endings that Prometheus gives a meaning. */
     private static final Pattern RESERVED = Pattern.compile("(?:_total|_created|_bucket|_info|_)+$");
 
-    private record Family(boolean rises, Map<Labels, Double> values) {}
+    private record Family(boolean monotonic, Map<Labels, Double> values) {}
 
     @Override
     public MetricSnapshots collect() {
         Map<String, Family> families = new HashMap<>();
         reports.current(System.nanoTime()).forEach((client, points) -> {
-            for (Point point : points) {
-                Family family = families.computeIfAbsent(name(point), _ -> new Family(point.rises(), new HashMap<>()));
-                if (family.rises == point.rises() && (!point.rises() || point.value() >= 0)) {
+            for (ClientDataPoint point : points) {
+                Family family = families.computeIfAbsent(name(point), _ -> new Family(point.monotonic(), new HashMap<>()));
+                if (family.monotonic == point.monotonic() && (!point.monotonic() || point.value() >= 0)) {
                     family.values.put(labels(client, point), point.value());
                 }
             }
         });
-        Families shown = new Families();
+        MetricsBuilder metrics = new MetricsBuilder();
         families.forEach((name, family) -> {
-            if (family.rises) {
-                shown.counters(name, HELP, family.values);
+            if (family.monotonic) {
+                metrics.counters(name, HELP, family.values);
             } else {
-                shown.gauges(name, HELP, family.values);
+                metrics.gauges(name, HELP, family.values);
             }
         });
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 
-    private static String name(Point point) {
-        String own = point.name().startsWith(STANDARD) ? point.name().substring(STANDARD.length()) : point.name();
-        return RESERVED.matcher(word("kafka_client_" + own)).replaceFirst("");
+    private static String name(ClientDataPoint point) {
+        String suffix = point.name().startsWith(STANDARD) ? point.name().substring(STANDARD.length()) : point.name();
+        return RESERVED.matcher(sanitize("kafka_client_" + suffix)).replaceFirst("");
     }
 
-    private static Labels labels(ClientReports.Client client, Point point) {
+    private static Labels labels(ClientTelemetryStore.Client client, ClientDataPoint point) {
         Map<String, String> labels = new HashMap<>();
         point.labels().forEach((key, value) -> {
-            String name = word(key);
+            String name = sanitize(key);
             if (!name.isEmpty() && Character.isLetter(name.charAt(0)) && !value.isEmpty()) {
                 labels.put(name, value);
             }
@@ -63,7 +63,7 @@ public record ClientMetrics(ClientReports reports) implements MultiCollector {
         return Labels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
     }
 
-    private static String word(String text) {
-        return OTHER_LETTERS.matcher(text).replaceAll("_");
+    private static String sanitize(String text) {
+        return INVALID_CHARS.matcher(text).replaceAll("_");
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.config.LogDirs;
-import io.odradek.broker.replica.store.BrokerDirectories;
+import io.odradek.broker.config.ConfiguredLogDirs;
+import io.odradek.broker.replica.store.LogDirStatus;
 import io.odradek.log.io.Disk;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
 public final class DiskMetrics implements MultiCollector {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMetrics.class);
 
-    private final BrokerDirectories directories;
+    private final LogDirStatus directories;
     private final Disk disk;
     private final Executor io;
 
     /**
      * @param io where disks are asked, which may hang
      */
-    public DiskMetrics(BrokerDirectories directories, Disk disk, Executor io) {
+    public DiskMetrics(LogDirStatus directories, Disk disk, Executor io) {
         this.directories = directories;
         this.disk = disk;
         this.io = io;
@@ -35,32 +35,32 @@ public final class DiskMetrics implements MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
-        List<LogDirs.State> states = directories.states();
+        List<ConfiguredLogDirs.State> states = directories.states();
         List<Path> online = states.stream()
-                .filter(LogDirs.State::online)
-                .map(LogDirs.State::path)
+                .filter(ConfiguredLogDirs.State::online)
+                .map(ConfiguredLogDirs.State::path)
                 .toList();
-        Families shown = new Families();
-        shown.gauge(
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.gauge(
                 "kafka_log_logmanager_offlinelogdirectorycount",
                 "Log directories that failed",
                 states.size() - online.size());
-        shown.gauges(
+        metrics.gauges(
                 "odradek_log_directory_usable_bytes",
                 "Room that is left on the disk of a log directory",
-                Patience.await(CompletableFuture.supplyAsync(() -> room(online), io), Map.of()));
-        return shown.snapshots();
+                ScrapeTimeout.await(CompletableFuture.supplyAsync(() -> usableBytes(online), io), Map.of()));
+        return metrics.snapshots();
     }
 
-    private Map<Labels, Double> room(List<Path> online) {
-        Map<Labels, Double> room = new HashMap<>();
+    private Map<Labels, Double> usableBytes(List<Path> online) {
+        Map<Labels, Double> usable = new HashMap<>();
         for (Path path : online) {
             try {
-                room.put(Labels.of("directory", path.toString()), (double) disk.usableBytes(path));
+                usable.put(Labels.of("directory", path.toString()), (double) disk.usableBytes(path));
             } catch (IOException e) {
                 LOG.debug("The room left in {} cannot be told.", path, e);
             }
         }
-        return room;
+        return usable;
     }
 }

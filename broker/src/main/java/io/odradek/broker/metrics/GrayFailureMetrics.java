@@ -2,7 +2,7 @@ package io.odradek.broker.metrics;
 
 import io.odradek.broker.health.GrayFailureStatus;
 import io.odradek.broker.health.HealthMonitor;
-import io.odradek.broker.net.Durations;
+import io.odradek.broker.net.LatencyHistogram;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -13,22 +13,22 @@ import java.util.Map;
 public record GrayFailureMetrics(HealthMonitor monitor) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
-        Families shown = new Families();
+        MetricsBuilder metrics = new MetricsBuilder();
         GrayFailureStatus status = monitor.status();
-        Durations.Summary fsyncs = Durations.summary(List.of(monitor.fsyncLatencies()));
-        shown.histograms(
+        LatencyHistogram.Summary fsyncs = LatencyHistogram.summary(List.of(monitor.fsyncLatencies()));
+        metrics.histograms(
                 "odradek_fsync_seconds",
                 "Latency of completed fsyncs of logs, journals and checkpoints",
-                Durations.bounds(),
-                List.of(new Families.Histogram(Labels.EMPTY, fsyncs.counts(), fsyncs.sum())));
-        shown.gauges(
+                LatencyHistogram.bounds(),
+                List.of(new MetricsBuilder.Histogram(Labels.EMPTY, fsyncs.counts(), fsyncs.sum())));
+        metrics.gauges(
                 "odradek_disk_probe_seconds",
                 "Latency of a one-byte fsync in the slowest log directory, or the age of an fsync that hangs",
                 Map.of(Labels.EMPTY, status.fsyncMs() / 1e3));
-        shown.gauge(
+        metrics.gauge(
                 "odradek_broker_demoted",
                 "Whether this broker is demoted for a slow or full disk, or for broken links to other brokers",
                 status.isDemoted() ? 1 : 0);
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 }

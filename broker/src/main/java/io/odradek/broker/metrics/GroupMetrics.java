@@ -2,12 +2,12 @@ package io.odradek.broker.metrics;
 
 import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.group.GroupProgress;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.replica.EndOffsets;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.EndOffsetLookup;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.ClusterImage;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -26,34 +26,34 @@ import java.util.concurrent.CompletableFuture;
 public final class GroupMetrics implements MultiCollector {
     private final Coordinators<GroupCoordinator> groups;
     private final MetadataView metadata;
-    private final EndOffsets ends;
+    private final EndOffsetLookup ends;
 
-    public GroupMetrics(Coordinators<GroupCoordinator> groups, MetadataView metadata, ReplicaService replicas) {
+    public GroupMetrics(Coordinators<GroupCoordinator> groups, MetadataView metadata, ReplicaManager replicas) {
         this.groups = groups;
         this.metadata = metadata;
-        this.ends = new EndOffsets(replicas);
+        this.ends = new EndOffsetLookup(replicas);
     }
 
     @Override
     public MetricSnapshots collect() {
-        List<GroupProgress> progress = Patience.await(progress(), List.of());
+        List<GroupProgress> progress = ScrapeTimeout.await(progress(), List.of());
         Map<Labels, Double> members = new HashMap<>();
         progress.forEach(group -> members.put(Labels.of("consumergroup", group.groupId()), (double) group.members()));
-        Families shown = new Families();
-        shown.gauges("kafka_consumergroup_members", "Members of the group", members);
-        shown.gauges("kafka_consumergroup_lag", "Records of the topic that the group has yet to read", lags(progress));
-        return shown.snapshots();
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.gauges("kafka_consumergroup_members", "Members of the group", members);
+        metrics.gauges("kafka_consumergroup_lag", "Records of the topic that the group has yet to read", lags(progress));
+        return metrics.snapshots();
     }
 
     private CompletableFuture<List<GroupProgress>> progress() {
-        Step<GroupCoordinator, List<GroupProgress>> step =
+        CoordinatorStep<GroupCoordinator, List<GroupProgress>> step =
                 (coordinator, to, now, out) -> out.reply(to, coordinator.progress());
         CompletableFuture<List<GroupProgress>> all = new CompletableFuture<>();
-        groups.askAll(
-                Access.READ,
+        groups.submitToAll(
+                CoordinatorAccess.READ,
                 step,
                 gathered -> all.complete(
-                        gathered.answers().stream().flatMap(List::stream).toList()));
+                        gathered.responses().stream().flatMap(List::stream).toList()));
         return all;
     }
 
@@ -65,16 +65,16 @@ public final class GroupMetrics implements MultiCollector {
                     .forEach((topic, offsets) ->
                             wanted.computeIfAbsent(topic, _ -> new HashSet<>()).addAll(offsets.keySet()));
         }
-        Map<String, Map<Integer, Long>> found = Patience.await(ends.of(image, wanted), Map.of());
+        Map<String, Map<Integer, Long>> found = ScrapeTimeout.await(ends.of(image, wanted), Map.of());
         Map<Labels, Double> lags = new HashMap<>();
         for (GroupProgress group : progress) {
             group.committed().forEach((topic, offsets) -> {
-                Map<Integer, Long> reached = found.getOrDefault(topic, Map.of());
+                Map<Integer, Long> endOffsets = found.getOrDefault(topic, Map.of());
                 // Part of a lag would look like a group that has caught up.
-                if (reached.keySet().containsAll(offsets.keySet())) {
+                if (endOffsets.keySet().containsAll(offsets.keySet())) {
                     long lag = offsets.entrySet().stream()
                             .mapToLong(offset ->
-                                    Math.max(0, reached.getOrDefault(offset.getKey(), 0L) - offset.getValue()))
+                                    Math.max(0, endOffsets.getOrDefault(offset.getKey(), 0L) - offset.getValue()))
                             .sum();
                     lags.put(Labels.of("consumergroup", group.groupId(), "topic", topic), (double) lag);
                 }

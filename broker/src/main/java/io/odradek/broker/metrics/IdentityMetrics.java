@@ -1,6 +1,6 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.NodeTopology;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -12,41 +12,41 @@ import java.util.Properties;
 
 /** For MBeans: which node this is, of which release, and since when. Thread-safe. */
 public final class IdentityMetrics implements MultiCollector {
-    private final MetricSnapshots always;
+    private final MetricSnapshots snapshots;
 
-    public IdentityMetrics(NodePlan plan, String clusterId) {
-        Families shown = new Families();
+    public IdentityMetrics(NodeTopology plan, String clusterId) {
+        MetricsBuilder metrics = new MetricsBuilder();
         Labels id = Labels.of("id", String.valueOf(plan.nodeId()));
         long startMs = ManagementFactory.getRuntimeMXBean().getStartTime();
-        shown.gauge("kafka_server_app_info_start_time_ms", "Start", startMs);
-        shown.gauges("kafka_server_app_info_starttimems", "Start", Map.of(id, (double) startMs));
+        metrics.gauge("kafka_server_app_info_start_time_ms", "Start", startMs);
+        metrics.gauges("kafka_server_app_info_starttimems", "Start", Map.of(id, (double) startMs));
         String version = version();
-        shown.text("kafka_server_app_info_version", "Release", Labels.EMPTY, version);
-        shown.text("kafka_server_app_info_version_by_id", "Release", id, version);
+        metrics.text("kafka_server_app_info_version", "Release", Labels.EMPTY, version);
+        metrics.text("kafka_server_app_info_version_by_id", "Release", id, version);
         if (plan.broker()) {
-            shown.text("kafka_server_kafkaserver_clusterid", "Cluster", Labels.EMPTY, clusterId);
+            metrics.text("kafka_server_kafkaserver_clusterid", "Cluster", Labels.EMPTY, clusterId);
         }
         if (plan.controller()) {
-            shown.text("kafka_server_controllerserver_clusterid", "Cluster", Labels.EMPTY, clusterId);
+            metrics.text("kafka_server_controllerserver_clusterid", "Cluster", Labels.EMPTY, clusterId);
         }
-        always = shown.snapshots();
+        snapshots = metrics.snapshots();
     }
 
     private static String version() {
-        Properties built = new Properties();
+        Properties properties = new Properties();
         try (var in =
                 IdentityMetrics.class.getResourceAsStream("/META-INF/maven/io.odradek/odradek-broker/pom.properties")) {
             if (in != null) {
-                built.load(in);
+                properties.load(in);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return built.getProperty("version", "unknown");
+        return properties.getProperty("version", "unknown");
     }
 
     @Override
     public MetricSnapshots collect() {
-        return always;
+        return snapshots;
     }
 }

@@ -8,27 +8,27 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 public record IntegrityMetrics(IntegrityStats stats) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
-        Families shown = new Families();
-        shown.gauge(
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.gauge(
                 "odradek_damaged_replicas",
                 "Replicas that may lack acknowledged records, or refuse to follow their leader",
                 stats.damaged().sum());
-        shown.counter(
+        metrics.counter(
                 "odradek_log_corruptions",
                 "Findings of missing or corrupt records",
                 stats.detected().sum());
-        shown.counter(
+        metrics.counter(
                 "odradek_log_repairs",
                 "Corrupt ranges repaired in place from another replica",
                 stats.repaired().sum());
-        shown.counter(
+        metrics.counter(
                 "odradek_replica_rebuilds",
                 "Corrupt replicas quarantined and copied again",
                 stats.rebuilt().sum());
-        shown.counter(
+        metrics.counter(
                 "odradek_quarantined_offsets",
                 "Offsets truncated and quarantined after an unclean election",
                 stats.quarantinedOffsets().sum());
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.security.LoginAudit;
+import io.odradek.broker.security.LoginAuditLog;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -13,7 +13,7 @@ import java.util.Map;
  *
  * @param summed one series for all listeners, as the socket server's MBean has
  */
-public record LoginMetrics(LoginAudit audit, List<String> listeners, boolean summed) implements MultiCollector {
+public record LoginMetrics(LoginAuditLog audit, List<String> listeners, boolean summed) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         Map<Labels, Double> failures = new HashMap<>();
@@ -21,11 +21,11 @@ public record LoginMetrics(LoginAudit audit, List<String> listeners, boolean sum
                 summed ? Labels.EMPTY : Labels.of("listener", listener),
                 (double) audit.failures(listener),
                 Double::sum));
-        Families shown = new Families();
-        shown.counters(
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.counters(
                 "kafka_server_socket_server_metrics_failed_authentication",
                 "Failed SASL logins, re-authentications and TLS handshakes",
                 failures);
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 }

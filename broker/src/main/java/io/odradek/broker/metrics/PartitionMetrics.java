@@ -1,8 +1,8 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.config.LogDirs;
+import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.TopicKeys;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** How the partitions of this broker are. They are counted again only where metadata changed. Thread-safe. */
 public final class PartitionMetrics implements MultiCollector {
-    private record Counted(ClusterImage image, Set<UUID> failed, PartitionCounts counts) {}
+    private record CachedCounts(ClusterImage image, Set<UUID> failed, PartitionCounts counts) {}
 
     private final int broker;
     private final MetadataView metadata;
-    private final ReplicaService replicas;
-    private volatile @Nullable Counted last;
+    private final ReplicaManager replicas;
+    private volatile @Nullable CachedCounts last;
 
-    public PartitionMetrics(int broker, MetadataView metadata, ReplicaService replicas) {
+    public PartitionMetrics(int broker, MetadataView metadata, ReplicaManager replicas) {
         this.broker = broker;
         this.metadata = metadata;
         this.replicas = replicas;
@@ -33,47 +33,47 @@ public final class PartitionMetrics implements MultiCollector {
         ClusterImage image = metadata.current();
         Set<UUID> failed = replicas.directories().states().stream()
                 .filter(directory -> !directory.online())
-                .map(LogDirs.State::id)
+                .map(ConfiguredLogDirs.State::id)
                 .filter(id -> !id.equals(PartitionImage.UNASSIGNED))
                 .collect(Collectors.toSet());
-        @Nullable Counted known = last;
-        if (known == null || known.image != image || !known.failed.equals(failed)) {
-            known = new Counted(
+        @Nullable CachedCounts cached = last;
+        if (cached == null || cached.image != image || !cached.failed.equals(failed)) {
+            cached = new CachedCounts(
                     image,
                     failed,
                     PartitionCounts.of(
                             image, broker, topic -> replicas.topicConfig(image, topic, TopicKeys.MIN_INSYNC), failed));
-            last = known;
+            last = cached;
         }
-        return known.counts;
+        return cached.counts;
     }
 
     @Override
     public MetricSnapshots collect() {
         PartitionCounts now = counts();
-        Families shown = new Families();
-        shown.gauge("kafka_server_replicamanager_partitioncount", "Partitions with a replica here", now.here());
-        shown.gauge("kafka_server_replicamanager_leadercount", "Partitions that this broker leads", now.led());
-        shown.gauge(
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.gauge("kafka_server_replicamanager_partitioncount", "Partitions with a replica here", now.local());
+        metrics.gauge("kafka_server_replicamanager_leadercount", "Partitions that this broker leads", now.led());
+        metrics.gauge(
                 "kafka_server_replicamanager_underreplicatedpartitions",
                 "Partitions led here with replicas that are not in sync",
                 now.underReplicated());
-        shown.gauge(
+        metrics.gauge(
                 "kafka_server_replicamanager_underminisrpartitioncount",
                 "Partitions led here with fewer in-sync replicas than min.insync.replicas",
                 now.underMinIsr());
-        shown.gauge(
+        metrics.gauge(
                 "kafka_server_replicamanager_atminisrpartitioncount",
                 "Partitions led here with just as many in-sync replicas as min.insync.replicas",
                 now.atMinIsr());
-        shown.gauge(
+        metrics.gauge(
                 "kafka_server_replicamanager_reassigningpartitions",
                 "Partitions led here that move to other brokers",
                 now.reassigning());
-        shown.gauge(
+        metrics.gauge(
                 "kafka_server_replicamanager_offlinereplicacount",
                 "Replicas in log directories of this broker that failed",
-                now.offlineHere());
-        return shown.snapshots();
+                now.offlineLocal());
+        return metrics.snapshots();
     }
 }

@@ -34,87 +34,87 @@ public final class QuorumMetrics implements MultiCollector {
             int voters,
             ClusterImage image) {}
 
-    private static final int NOBODY = -1;
+    private static final int NO_BROKER = -1;
 
     private final Supplier<CompletableFuture<State>> controller;
-    private final boolean forBeans;
+    private final boolean forJmx;
     private long countedOffset;
     private @Nullable PartitionCounts counted;
 
-    public QuorumMetrics(Supplier<CompletableFuture<State>> controller, boolean forBeans) {
-        this.forBeans = forBeans;
+    public QuorumMetrics(Supplier<CompletableFuture<State>> controller, boolean forJmx) {
+        this.forJmx = forJmx;
         this.controller = controller;
     }
 
     @Override
     public MetricSnapshots collect() {
-        Families shown = new Families();
-        Patience.await(controller.get().thenApply(Optional::of), Optional.<State>empty())
-                .ifPresent(state -> show(state, shown));
-        return shown.snapshots();
+        MetricsBuilder metrics = new MetricsBuilder();
+        ScrapeTimeout.await(controller.get().thenApply(Optional::of), Optional.<State>empty())
+                .ifPresent(state -> addMetrics(state, metrics));
+        return metrics.snapshots();
     }
 
     /** Counted again only where metadata changed. */
     private synchronized PartitionCounts partitions(ClusterImage image) {
         if (counted == null || countedOffset != image.offset()) {
-            counted = PartitionCounts.of(image, NOBODY, _ -> 1, Set.of());
+            counted = PartitionCounts.of(image, NO_BROKER, _ -> 1, Set.of());
             countedOffset = image.offset();
         }
         return counted;
     }
 
-    private void show(State state, Families shown) {
-        shown.gauge(
+    private void addMetrics(State state, MetricsBuilder metrics) {
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_activecontrollercount",
                 "Whether this node is the active controller",
                 state.active ? 1 : 0);
         long fenced = state.image.brokers().values().stream()
                 .filter(BrokerImage::fenced)
                 .count();
-        shown.gauge(
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_activebrokercount",
                 "Registered brokers that are not fenced",
                 state.image.brokers().size() - fenced);
-        shown.gauge("kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are fenced", fenced);
+        metrics.gauge("kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are fenced", fenced);
         PartitionCounts partitions = partitions(state.image);
-        shown.gauge(
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_globaltopiccount",
                 "Topics",
                 state.image.topics().size());
-        shown.gauge("kafka_controller_kafkacontroller_globalpartitioncount", "Partitions", partitions.all());
-        shown.gauge(
+        metrics.gauge("kafka_controller_kafkacontroller_globalpartitioncount", "Partitions", partitions.total());
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_offlinepartitionscount",
                 "Partitions that nobody leads",
                 partitions.offline());
-        shown.gauge(
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_preferredreplicaimbalancecount",
                 "Partitions that another than the preferred replica leads",
                 partitions.notPreferred());
-        shown.gauge("kafka_server_raftmetrics_current_leader", "Node that leads the quorum; -1 for none", state.leader);
-        shown.gauge("kafka_server_raftmetrics_current_epoch", "Elections so far", state.epoch);
-        shown.gauge(
+        metrics.gauge("kafka_server_raftmetrics_current_leader", "Node that leads the quorum; -1 for none", state.leader);
+        metrics.gauge("kafka_server_raftmetrics_current_epoch", "Elections so far", state.epoch);
+        metrics.gauge(
                 "kafka_server_raftmetrics_high_watermark",
                 "Last offset of the metadata log that a majority has",
                 state.committed);
-        shown.gauge("kafka_server_raftmetrics_log_end_offset", "Last offset that this controller has", state.end);
-        if (forBeans) {
-            showMore(state, shown);
+        metrics.gauge("kafka_server_raftmetrics_log_end_offset", "Last offset that this controller has", state.end);
+        if (forJmx) {
+            addJmxMetrics(state, metrics);
         }
     }
 
-    private static void showMore(State state, Families shown) {
-        shown.gauge(
+    private static void addJmxMetrics(State state, MetricsBuilder metrics) {
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_controlledshutdownbrokercount",
                 "Brokers that are stopping",
                 state.image.brokers().values().stream()
                         .filter(broker -> broker.inControlledShutdown() && !broker.fenced())
                         .count());
-        shown.gauge(
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_lastappliedrecordoffset", "Metadata applied", state.image.offset());
-        shown.gauge(
+        metrics.gauge(
                 "kafka_controller_kafkacontroller_lastcommittedrecordoffset", "Metadata committed", state.committed);
-        shown.gauge("kafka_server_metadataloader_currentcontrollerid", "Who leads", state.leader);
-        shown.text("kafka_server_raftmetrics_current_state", "Role in the quorum", Labels.EMPTY, state.role);
-        shown.gauge("kafka_server_raftmetrics_number_of_voters", "Voters", state.voters);
+        metrics.gauge("kafka_server_metadataloader_currentcontrollerid", "Who leads", state.leader);
+        metrics.text("kafka_server_raftmetrics_current_state", "Role in the quorum", Labels.EMPTY, state.role);
+        metrics.gauge("kafka_server_raftmetrics_number_of_voters", "Voters", state.voters);
     }
 }

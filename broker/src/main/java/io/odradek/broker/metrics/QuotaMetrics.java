@@ -14,11 +14,11 @@ public record QuotaMetrics(ThrottleTimes throttled) implements MultiCollector {
         Map<Labels, Double> seconds = new HashMap<>();
         throttled
                 .nanos()
-                .forEach((held, nanos) -> seconds.put(
-                        Labels.of("quota", held.quota().key(), "user", held.user(), "client_id", held.client()),
+                .forEach((key, nanos) -> seconds.put(
+                        Labels.of("quota", key.quota().key(), "user", key.user(), "client_id", key.client()),
                         nanos / 1e9));
-        Families shown = new Families();
-        shown.counters("kafka_server_quota_throttle_time_seconds", "Time that clients were told to wait", seconds);
-        return shown.snapshots();
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.counters("kafka_server_quota_throttle_time_seconds", "Time that clients were told to wait", seconds);
+        return metrics.snapshots();
     }
 }

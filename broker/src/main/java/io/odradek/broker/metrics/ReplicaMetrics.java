@@ -1,10 +1,10 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.config.LogDirs;
+import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
-import io.odradek.broker.replica.partition.ReplicaFigures;
+import io.odradek.broker.replica.partition.ReplicaStats;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.config.TopicKeys;
@@ -28,87 +28,87 @@ public final class ReplicaMetrics implements MultiCollector {
 
     /**
      * @param assigned how many replicas the partition has, where this one leads; else 0, as are the next two
-     * @param wanted without those that a reassignment adds
-     * @param needed in sync
+     * @param replicationFactor without those that a reassignment adds
+     * @param minIsr in sync
      */
-    private record Replica(ReplicaFigures own, int assigned, int wanted, int needed) {}
+    private record Replica(ReplicaStats stats, int assigned, int replicationFactor, int minIsr) {}
 
     private record Column(String metric, Supplier<Map<Labels, Double>> values) {}
 
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
-    private final LogSizes sizes;
-    private final long seriesMax;
+    private final LogSizeMetrics sizes;
+    private final long maxSeries;
     private boolean warned;
 
-    /** @param seriesMax of single replicas. A metric is shown of all or of none, for dashboards sum it. */
-    public ReplicaMetrics(ReplicaService replicas, MetadataView metadata, long seriesMax) {
+    /** @param maxSeries of single replicas. A metric is shown of all or of none, for dashboards sum it. */
+    public ReplicaMetrics(ReplicaManager replicas, MetadataView metadata, long maxSeries) {
         this.replicas = replicas;
         this.metadata = metadata;
-        this.seriesMax = seriesMax;
-        this.sizes = new LogSizes(replicas, replica -> labels(replica.topic(), replica.key()));
+        this.maxSeries = maxSeries;
+        this.sizes = new LogSizeMetrics(replicas, replica -> labels(replica.topic(), replica.key()));
     }
 
     @Override
     public MetricSnapshots collect() {
-        Families shown = new Families();
-        List<List<ReplicaFigures>> shards = Patience.await(replicas.gather(ShardReplicas::figures), List.of());
+        MetricsBuilder metrics = new MetricsBuilder();
+        List<List<ReplicaStats>> shards = ScrapeTimeout.await(replicas.gather(ShardReplicas::stats), List.of());
         if (!shards.isEmpty()) {
-            List<ReplicaFigures> all = shards.stream().flatMap(List::stream).toList();
-            sums(all, shown);
-            singles(all, shown);
+            List<ReplicaStats> all = shards.stream().flatMap(List::stream).toList();
+            addAggregates(all, metrics);
+            addPerReplica(all, metrics);
         }
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 
-    private void sums(List<ReplicaFigures> all, Families shown) {
-        long lag = all.stream().mapToLong(one -> one.lag().orElse(0)).max().orElse(0);
-        shown.gauges(
+    private void addAggregates(List<ReplicaStats> all, MetricsBuilder metrics) {
+        long lag = all.stream().mapToLong(replica -> replica.lag().orElse(0)).max().orElse(0);
+        metrics.gauges(
                 "kafka_server_replicafetchermanager_maxlag",
                 "Most records that a follower lacks",
                 Map.of(Labels.of("clientId", "Replica"), (double) lag));
-        shown.gauge(
+        metrics.gauge(
                 "kafka_server_replicamanager_produceridcount",
                 "Producers that logs remember",
-                all.stream().mapToLong(ReplicaFigures::producers).sum());
-        Map<Labels, LogDirs.State> directories = new HashMap<>();
+                all.stream().mapToLong(ReplicaStats::producers).sum());
+        Map<Labels, ConfiguredLogDirs.State> directories = new HashMap<>();
         replicas.directories()
                 .states()
                 .forEach(state -> directories.put(
                         Labels.of("logDirectory", state.path().toAbsolutePath().toString()), state));
-        shown.gauges(
+        metrics.gauges(
                 "kafka_log_logmanager_logdirectoryoffline",
                 "Whether it has failed",
-                Families.each(directories, state -> state.online() ? 0 : 1));
-        shown.gauges(
+                MetricsBuilder.mapValues(directories, state -> state.online() ? 0 : 1));
+        metrics.gauges(
                 "kafka_log_logcleanermanager_uncleanable_partitions_count",
                 "Logs that compaction has given up",
-                Families.each(directories, state -> (double) all.stream()
-                        .filter(one ->
-                                one.uncleanable() && Path.of(one.folder()).startsWith(state.path()))
+                MetricsBuilder.mapValues(directories, state -> (double) all.stream()
+                        .filter(replica ->
+                                replica.uncleanable() && Path.of(replica.directory()).startsWith(state.path()))
                         .count()));
     }
 
-    private void singles(List<ReplicaFigures> figures, Families shown) {
+    private void addPerReplica(List<ReplicaStats> stats, MetricsBuilder metrics) {
         ClusterImage image = metadata.current();
         Map<Labels, Replica> all = new TreeMap<>();
-        figures.forEach(one -> all.put(labels(one.topic(), one.key()), replica(image, one)));
+        stats.forEach(replica -> all.put(labels(replica.topic(), replica.key()), replica(image, replica)));
         List<Column> columns = List.of(
                 new Column("kafka_log_log_size", sizes::bytes),
-                column("kafka_cluster_partition_underminisr", all, one -> one.own.inSync() < one.needed ? 1 : 0),
+                column("kafka_cluster_partition_underminisr", all, replica -> replica.stats.isrSize() < replica.minIsr ? 1 : 0),
                 column(
                         "kafka_cluster_partition_atminisr",
                         all,
-                        one -> one.needed > 0 && one.own.inSync() == one.needed ? 1 : 0),
-                column("kafka_cluster_partition_underreplicated", all, one -> one.own.inSync() < one.wanted ? 1 : 0),
-                column("kafka_log_log_logendoffset", all, one -> one.own.end()),
-                column("kafka_log_log_logstartoffset", all, one -> one.own.start()),
+                        replica -> replica.minIsr > 0 && replica.stats.isrSize() == replica.minIsr ? 1 : 0),
+                column("kafka_cluster_partition_underreplicated", all, replica -> replica.stats.isrSize() < replica.replicationFactor ? 1 : 0),
+                column("kafka_log_log_logendoffset", all, replica -> replica.stats.logEndOffset()),
+                column("kafka_log_log_logstartoffset", all, replica -> replica.stats.logStartOffset()),
                 column("kafka_cluster_partition_replicascount", all, Replica::assigned),
-                column("kafka_cluster_partition_insyncreplicascount", all, one -> one.own.inSync()),
-                column("kafka_cluster_partition_laststableoffsetlag", all, one -> one.own.undecided()),
-                column("kafka_log_log_numlogsegments", all, one -> one.own.segments()),
+                column("kafka_cluster_partition_insyncreplicascount", all, replica -> replica.stats.isrSize()),
+                column("kafka_cluster_partition_laststableoffsetlag", all, replica -> replica.stats.lastStableOffsetLag()),
+                column("kafka_log_log_numlogsegments", all, replica -> replica.stats.segments()),
                 new Column("kafka_server_fetcherlagmetrics_consumerlag", () -> lags(all)));
-        long fitting = seriesMax / Math.max(1, all.size());
+        long fitting = maxSeries / Math.max(1, all.size());
         if (fitting < columns.size() && !warned) {
             warned = true;
             LOG.warn(
@@ -120,30 +120,30 @@ public final class ReplicaMetrics implements MultiCollector {
         columns.stream()
                 .limit(fitting)
                 .forEach(column ->
-                        shown.gauges(column.metric, "Of one replica", column.values.get(), Integer.MAX_VALUE));
+                        metrics.gauges(column.metric, "Of one replica", column.values.get(), Integer.MAX_VALUE));
     }
 
-    private Replica replica(ClusterImage image, ReplicaFigures own) {
-        return image.partition(own.key().topicId(), own.key().partition())
-                .filter(_ -> own.leader() == replicas.brokerId())
+    private Replica replica(ClusterImage image, ReplicaStats stats) {
+        return image.partition(stats.key().topicId(), stats.key().partition())
+                .filter(_ -> stats.leader() == replicas.brokerId())
                 .map(at -> new Replica(
-                        own,
+                        stats,
                         at.replicas().size(),
                         at.replicas().size() - at.addingReplicas().size(),
-                        Math.min(at.replicas().size(), replicas.topicConfig(image, own.topic(), TopicKeys.MIN_INSYNC))))
-                .orElseGet(() -> new Replica(own, 0, 0, 0));
+                        Math.min(at.replicas().size(), replicas.topicConfig(image, stats.topic(), TopicKeys.MIN_INSYNC))))
+                .orElseGet(() -> new Replica(stats, 0, 0, 0));
     }
 
     private static Column column(String metric, Map<Labels, Replica> all, ToLongFunction<Replica> value) {
-        return new Column(metric, () -> Families.each(all, one -> (double) value.applyAsLong(one)));
+        return new Column(metric, () -> MetricsBuilder.mapValues(all, replica -> (double) value.applyAsLong(replica)));
     }
 
     private static Map<Labels, Double> lags(Map<Labels, Replica> all) {
         Map<Labels, Double> lags = new LinkedHashMap<>();
-        all.forEach((labels, one) -> one.own
+        all.forEach((labels, replica) -> replica.stats
                 .lag()
                 .ifPresent(lag ->
-                        lags.put(labels.add("clientId", "ReplicaFetcherThread-0-" + one.own.leader()), (double) lag)));
+                        lags.put(labels.add("clientId", "ReplicaFetcherThread-0-" + replica.stats.leader()), (double) lag)));
         return lags;
     }
 

@@ -2,14 +2,14 @@ package io.odradek.broker.metrics;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import java.util.function.ToDoubleFunction;
 
 /** How fast throttled replicas are copied (KIP-73); the names follow Kafka's MBeans. */
 public final class ReplicationMetrics {
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
 
-    public ReplicationMetrics(ReplicaService replicas) {
+    public ReplicationMetrics(ReplicaManager replicas) {
         this.replicas = replicas;
     }
 
@@ -18,15 +18,15 @@ public final class ReplicationMetrics {
                 registry,
                 "kafka.server.leader.replication.byte.rate",
                 "Bytes per second sent to throttled replicas that are not in sync",
-                ReplicaService::leaderThrottledRate);
+                ReplicaManager::leaderThrottledRate);
         rate(
                 registry,
                 "kafka.server.follower.replication.byte.rate",
                 "Bytes per second fetched for throttled replicas that are not in sync",
-                ReplicaService::followerThrottledRate);
+                ReplicaManager::followerThrottledRate);
     }
 
-    private void rate(MeterRegistry registry, String name, String doc, ToDoubleFunction<ReplicaService> value) {
+    private void rate(MeterRegistry registry, String name, String doc, ToDoubleFunction<ReplicaManager> value) {
         Gauge.builder(name, replicas, value).description(doc).register(registry);
     }
 }

@@ -1,8 +1,8 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.net.Durations;
+import io.odradek.broker.net.LatencyHistogram;
 import io.odradek.broker.net.RequestDetails;
-import io.odradek.broker.net.RequestTimes;
+import io.odradek.broker.net.RequestStats;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** For MBeans: requests by version, the spread of each stage's times, and how many wait. Thread-safe. */
-public record RequestDetailMetrics(Collection<RequestTimes> kinds) implements MultiCollector {
+public record RequestDetailMetrics(Collection<RequestStats> requestTypes) implements MultiCollector {
     private static final String PREFIX = "kafka_network_requestmetrics_";
 
     /** Agents ask for these by name, also before the first has come. */
@@ -26,44 +26,44 @@ public record RequestDetailMetrics(Collection<RequestTimes> kinds) implements Mu
 
     @Override
     public MetricSnapshots collect() {
-        Families shown = new Families();
-        List<RequestTimes> came = kinds.stream()
-                .filter(kind -> ALWAYS.contains(kind.name()) || kind.count() > 0)
+        MetricsBuilder metrics = new MetricsBuilder();
+        List<RequestStats> active = requestTypes.stream()
+                .filter(requestType -> ALWAYS.contains(requestType.name()) || requestType.count() > 0)
                 .toList();
-        shown.durations(PREFIX + "totaltimems", "From request to answer", stage(came, RequestDetails::total));
-        shown.durations(PREFIX + "localtimems", "Handling", stage(came, RequestDetails::local));
-        shown.durations(PREFIX + "remotetimems", "Waiting for others", stage(came, RequestDetails::remote));
-        shown.durations(PREFIX + "responsequeuetimems", "Waiting to be sent", stage(came, RequestDetails::queue));
-        shown.counters(PREFIX + "requests", "Requests answered", versions(came));
-        shown.counters(PREFIX + "errors", "Error codes in answers", errors(came));
-        Map<Labels, Double> waiting = kinds.stream()
-                .filter(kind -> DELAYED.contains(kind.name()))
+        metrics.durations(PREFIX + "totaltimems", "From request to answer", stage(active, RequestDetails::total));
+        metrics.durations(PREFIX + "localtimems", "Handling", stage(active, RequestDetails::local));
+        metrics.durations(PREFIX + "remotetimems", "Waiting for others", stage(active, RequestDetails::remote));
+        metrics.durations(PREFIX + "responsequeuetimems", "Waiting to be sent", stage(active, RequestDetails::queue));
+        metrics.counters(PREFIX + "requests", "Requests answered", versions(active));
+        metrics.counters(PREFIX + "errors", "Error codes in answers", errors(active));
+        Map<Labels, Double> waiting = requestTypes.stream()
+                .filter(requestType -> DELAYED.contains(requestType.name()))
                 .collect(Collectors.toMap(
-                        kind -> Labels.of("delayedOperation", kind.name()),
-                        kind -> sum(kind, RequestDetails::unanswered)));
-        shown.gauges("kafka_server_delayedoperationpurgatory_numdelayedoperations", "Requests that wait", waiting);
-        shown.gauges("kafka_server_delayedoperationpurgatory_purgatorysize", "Requests that wait", waiting);
-        return shown.snapshots();
+                        requestType -> Labels.of("delayedOperation", requestType.name()),
+                        requestType -> sum(requestType, RequestDetails::inFlight)));
+        metrics.gauges("kafka_server_delayedoperationpurgatory_numdelayedoperations", "Requests that wait", waiting);
+        metrics.gauges("kafka_server_delayedoperationpurgatory_purgatorysize", "Requests that wait", waiting);
+        return metrics.snapshots();
     }
 
-    private static Map<Labels, Durations.Summary> stage(
-            List<RequestTimes> came, Function<RequestDetails, Durations> stage) {
-        return came.stream()
+    private static Map<Labels, LatencyHistogram.Summary> stage(
+            List<RequestStats> active, Function<RequestDetails, LatencyHistogram> stage) {
+        return active.stream()
                 .collect(Collectors.toMap(
-                        kind -> Labels.of("request", kind.name()),
-                        kind -> Durations.summary(
-                                kind.details().stream().map(stage).toList())));
+                        requestType -> Labels.of("request", requestType.name()),
+                        requestType -> LatencyHistogram.summary(
+                                requestType.details().stream().map(stage).toList())));
     }
 
-    private static Map<Labels, Double> versions(List<RequestTimes> came) {
+    private static Map<Labels, Double> versions(List<RequestStats> active) {
         Map<Labels, Double> counts = new HashMap<>();
-        for (RequestTimes kind : came) {
-            for (RequestDetails part : kind.details()) {
+        for (RequestStats requestType : active) {
+            for (RequestDetails part : requestType.details()) {
                 for (int version = 0; version < part.versions().length(); version++) {
                     long count = part.versions().get(version);
                     if (count > 0) {
                         counts.merge(
-                                Labels.of("request", kind.name(), "version", String.valueOf(version)),
+                                Labels.of("request", requestType.name(), "version", String.valueOf(version)),
                                 (double) count,
                                 Double::sum);
                     }
@@ -73,23 +73,23 @@ public record RequestDetailMetrics(Collection<RequestTimes> kinds) implements Mu
         return counts;
     }
 
-    private static Map<Labels, Double> errors(List<RequestTimes> came) {
+    private static Map<Labels, Double> errors(List<RequestStats> active) {
         Map<Labels, Double> counts = new HashMap<>();
-        for (RequestTimes kind : came) {
-            counts.put(Labels.of("request", kind.name(), "error", "NONE"), sum(kind, RequestDetails::successes));
-            kind.errors()
+        for (RequestStats requestType : active) {
+            counts.put(Labels.of("request", requestType.name(), "error", "NONE"), sum(requestType, RequestDetails::successes));
+            requestType.errors()
                     .forEach((error, count) ->
-                            counts.put(Labels.of("request", kind.name(), "error", error.name()), (double) count));
+                            counts.put(Labels.of("request", requestType.name(), "error", error.name()), (double) count));
         }
         counts.values().removeIf(count -> count == 0);
         return counts;
     }
 
-    private static double sum(RequestTimes kind, Function<RequestDetails, LongAdder> which) {
+    private static double sum(RequestStats requestType, Function<RequestDetails, LongAdder> counter) {
         return Math.max(
                 0,
-                kind.details().stream()
-                        .map(which)
+                requestType.details().stream()
+                        .map(counter)
                         .mapToDouble(LongAdder::doubleValue)
                         .sum());
     }

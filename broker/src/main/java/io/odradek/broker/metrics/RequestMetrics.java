@@ -1,6 +1,6 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.net.RequestTimes;
+import io.odradek.broker.net.RequestStats;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -14,53 +14,53 @@ import java.util.function.ToDoubleFunction;
 public final class RequestMetrics implements MultiCollector {
     private static final String PREFIX = "kafka_network_requestmetrics_";
 
-    private final Collection<RequestTimes> kinds;
+    private final Collection<RequestStats> requestTypes;
 
-    public RequestMetrics(Collection<RequestTimes> kinds) {
-        this.kinds = kinds;
+    public RequestMetrics(Collection<RequestStats> requestTypes) {
+        this.requestTypes = requestTypes;
     }
 
     @Override
     public MetricSnapshots collect() {
-        List<RequestTimes> came = kinds.stream()
+        List<RequestStats> active = requestTypes.stream()
                 .filter(times -> times.counts().stream().anyMatch(count -> count > 0))
                 .toList();
-        Families shown = new Families();
-        shown.histograms(
+        MetricsBuilder metrics = new MetricsBuilder();
+        metrics.histograms(
                 PREFIX + "totaltime_seconds",
                 "Time from request to answer",
-                RequestTimes.bounds(),
-                came.stream()
-                        .map(times -> new Families.Histogram(labels(times), times.counts(), times.seconds()))
+                RequestStats.bounds(),
+                active.stream()
+                        .map(times -> new MetricsBuilder.Histogram(labels(times), times.counts(), times.seconds()))
                         .toList());
-        stage(shown, "localtime", "Time in which requests were handled", came, RequestTimes::localSeconds);
+        stage(metrics, "localtime", "Time in which requests were handled", active, RequestStats::localSeconds);
         stage(
-                shown,
+                metrics,
                 "remotetime",
                 "Time in which requests waited for replicas, other brokers or news",
-                came,
-                RequestTimes::remoteSeconds);
+                active,
+                RequestStats::remoteSeconds);
         stage(
-                shown,
+                metrics,
                 "responsequeuetime",
                 "Time in which answers waited for those before them, or for the client to take them",
-                came,
-                RequestTimes::queueSeconds);
+                active,
+                RequestStats::queueSeconds);
         Map<Labels, Double> errors = new HashMap<>();
-        came.forEach(times -> times.errors()
+        active.forEach(times -> times.errors()
                 .forEach((error, count) -> errors.put(labels(times).add("error", error.name()), (double) count)));
-        shown.counters(PREFIX + "errors", "Errors in answers, of each topic or partition by itself", errors);
-        return shown.snapshots();
+        metrics.counters(PREFIX + "errors", "Errors in answers, of each topic or partition by itself", errors);
+        return metrics.snapshots();
     }
 
-    private static Labels labels(RequestTimes times) {
+    private static Labels labels(RequestStats times) {
         return Labels.of("request", times.name());
     }
 
     private static void stage(
-            Families shown, String name, String help, List<RequestTimes> came, ToDoubleFunction<RequestTimes> seconds) {
+            MetricsBuilder metrics, String name, String help, List<RequestStats> active, ToDoubleFunction<RequestStats> seconds) {
         Map<Labels, Double> values = new HashMap<>();
-        came.forEach(times -> values.put(labels(times), seconds.applyAsDouble(times)));
-        shown.counters(PREFIX + name + "_seconds", help, values);
+        active.forEach(times -> values.put(labels(times), seconds.applyAsDouble(times)));
+        metrics.counters(PREFIX + name + "_seconds", help, values);
     }
 }

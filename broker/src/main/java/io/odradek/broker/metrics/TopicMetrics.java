@@ -1,8 +1,8 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.ShardTraffic;
-import io.odradek.broker.replica.partition.TopicTraffic.Sums;
+import io.odradek.broker.replica.partition.TopicTraffic.Totals;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -16,61 +16,61 @@ import java.util.function.ToLongFunction;
  * of. Thread-safe.
  */
 public final class TopicMetrics implements MultiCollector {
-    private record Traffic(Sums all, Map<String, Sums> topics) {
+    private record Traffic(Totals all, Map<String, Totals> topics) {
         static Traffic of(ShardTraffic shard) {
-            return new Traffic(shard.sums(), shard.byTopic());
+            return new Traffic(shard.totals(), shard.byTopic());
         }
     }
 
-    private final ReplicaService replicas;
-    private final boolean forBeans;
+    private final ReplicaManager replicas;
+    private final boolean forJmx;
 
-    public TopicMetrics(ReplicaService replicas, boolean forBeans) {
-        this.forBeans = forBeans;
+    public TopicMetrics(ReplicaManager replicas, boolean forJmx) {
+        this.forJmx = forJmx;
         this.replicas = replicas;
     }
 
     @Override
     public MetricSnapshots collect() {
-        List<Traffic> shards = Patience.await(replicas.gather(part -> Traffic.of(part.traffic())), List.of());
-        Map<Labels, Sums> sums = new HashMap<>();
+        List<Traffic> shards = ScrapeTimeout.await(replicas.gather(part -> Traffic.of(part.traffic())), List.of());
+        Map<Labels, Totals> totals = new HashMap<>();
         for (Traffic shard : shards) {
-            sums.merge(Labels.EMPTY, shard.all, Sums::plus);
-            shard.topics.forEach((topic, own) -> sums.merge(Labels.of("topic", topic), own, Sums::plus));
+            totals.merge(Labels.EMPTY, shard.all, Totals::plus);
+            shard.topics.forEach((topic, topicSums) -> totals.merge(Labels.of("topic", topic), topicSums, Totals::plus));
         }
-        Families shown = new Families();
-        count(shown, "messagesin", "Records that producers wrote", sums, Sums::messagesIn);
-        count(shown, "bytesin", "Bytes of the batches that producers wrote", sums, Sums::bytesIn);
-        count(shown, "bytesout", "Bytes of the batches that consumers read", sums, Sums::bytesOut);
-        count(shown, "totalproducerequests", "Times a producer wrote to a partition", sums, Sums::writes);
+        MetricsBuilder metrics = new MetricsBuilder();
+        count(metrics, "messagesin", "Records that producers wrote", totals, Totals::messagesIn);
+        count(metrics, "bytesin", "Bytes of the batches that producers wrote", totals, Totals::bytesIn);
+        count(metrics, "bytesout", "Bytes of the batches that consumers read", totals, Totals::bytesOut);
+        count(metrics, "totalproducerequests", "Times a producer wrote to a partition", totals, Totals::writes);
         count(
-                shown,
+                metrics,
                 "failedproducerequests",
                 "Those that were refused",
-                sums,
-                forBeans ? Sums::faultyWrites : Sums::failedWrites);
-        if (forBeans) {
-            count(shown, "bytesrejected", "Bytes of batches that were too large", sums, Sums::oversizedBytes);
-            count(shown, "totalfetchrequests", "Times a partition was read", sums, Sums::fetches);
-            count(shown, "failedfetchrequests", "Times its log could not be", sums, Sums::failedFetches);
+                totals,
+                forJmx ? Totals::otherFailedWrites : Totals::failedWrites);
+        if (forJmx) {
+            count(metrics, "bytesrejected", "Bytes of batches that were too large", totals, Totals::oversizedBytes);
+            count(metrics, "totalfetchrequests", "Times a partition was read", totals, Totals::fetches);
+            count(metrics, "failedfetchrequests", "Times its log could not be", totals, Totals::failedFetches);
             // Apache Kafka has the next two only of all topics, so dashboards sum whatever has their names.
-            sums.keySet().removeIf(labels -> !labels.isEmpty());
+            totals.keySet().removeIf(labels -> !labels.isEmpty());
         }
-        count(shown, "replicationbytesin", "Bytes fetched from leaders", sums, Sums::copiedIn);
-        count(shown, "replicationbytesout", "Bytes sent to followers", sums, Sums::copiedOut);
+        count(metrics, "replicationbytesin", "Bytes fetched from leaders", totals, Totals::replicationBytesIn);
+        count(metrics, "replicationbytesout", "Bytes sent to followers", totals, Totals::replicationBytesOut);
 
-        return shown.snapshots();
+        return metrics.snapshots();
     }
 
     private static void count(
-            Families shown, String name, String help, Map<Labels, Sums> sums, ToLongFunction<Sums> what) {
+            MetricsBuilder metrics, String name, String help, Map<Labels, Totals> totals, ToLongFunction<Totals> counter) {
         Map<Labels, Double> values = new HashMap<>();
-        sums.forEach((labels, sum) -> {
-            long value = what.applyAsLong(sum);
+        totals.forEach((labels, sum) -> {
+            long value = counter.applyAsLong(sum);
             if (value > 0 || labels.isEmpty()) {
                 values.put(labels, (double) value);
             }
         });
-        shown.counters("kafka_server_brokertopicmetrics_" + name, help, values);
+        metrics.counters("kafka_server_brokertopicmetrics_" + name, help, values);
     }
 }

@@ -17,7 +17,7 @@ public interface ApiHandler<Q extends Request> {
     short maxVersion();
 
     /** Whether ApiVersions tells of it now. Who asks for it all the same is served. */
-    default boolean isOffered() {
+    default boolean isAdvertised() {
         return true;
     }
 

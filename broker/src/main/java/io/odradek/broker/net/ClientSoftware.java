@@ -9,14 +9,14 @@ public record ClientSoftware(String name, String version, int port) {
     public static final ClientSoftware UNKNOWN = new ClientSoftware("", "", 0);
 
     /** It is kept as long as the connection, which may be a stranger's. */
-    private static final int LENGTH_MAX = 128;
+    private static final int MAX_LENGTH = 128;
 
     public ClientSoftware {
-        name = kept(name);
-        version = kept(version);
+        name = normalize(name);
+        version = normalize(version);
     }
 
-    private static String kept(String said) {
-        return said.isEmpty() ? "unknown" : said.substring(0, Math.min(said.length(), LENGTH_MAX));
+    private static String normalize(String reported) {
+        return reported.isEmpty() ? "unknown" : reported.substring(0, Math.min(reported.length(), MAX_LENGTH));
     }
 }

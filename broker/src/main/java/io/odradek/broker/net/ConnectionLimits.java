@@ -7,31 +7,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts connections. The limits of an address and of a listener have no exceptions; a connection above the broker's {@code
- * max.connections} becomes a {@link Guest}. Thread-safe.
+ * max.connections} becomes a {@link OverflowConnection}. Thread-safe.
  */
 final class ConnectionLimits {
     private final Map<InetAddress, Integer> perAddress = new HashMap<>();
-    private Map<InetAddress, Integer> exceptions = Map.of();
+    private Map<InetAddress, Integer> overrides = Map.of();
     private final Map<String, Integer> perListener = new HashMap<>();
     private final Map<String, Integer> listenerLimits = new HashMap<>();
-    private int most;
-    private int mostPerAddress;
+    private int maxConnections;
+    private int maxPerAddress;
     private int total;
 
-    ConnectionLimits(int most, int mostPerAddress) {
-        this.most = most;
-        this.mostPerAddress = mostPerAddress;
+    ConnectionLimits(int maxConnections, int maxPerAddress) {
+        this.maxConnections = maxConnections;
+        this.maxPerAddress = maxPerAddress;
     }
 
     /** For connections from now on. */
-    synchronized void change(int newMost, int newMostPerAddress) {
-        most = newMost;
-        mostPerAddress = newMostPerAddress;
+    synchronized void update(int newMaxConnections, int newMaxPerAddress) {
+        maxConnections = newMaxConnections;
+        maxPerAddress = newMaxPerAddress;
     }
 
     /** Addresses with a limit of their own, from now on. */
-    synchronized void except(Map<InetAddress, Integer> limits) {
-        exceptions = Map.copyOf(limits);
+    synchronized void setOverrides(Map<InetAddress, Integer> limits) {
+        overrides = Map.copyOf(limits);
     }
 
     synchronized void limitListener(String listener, int limit) {
@@ -40,15 +40,15 @@ final class ConnectionLimits {
 
     /** The limit of the address or listener that one more connection would break; empty: it is counted until {@link #closed}. */
     synchronized String tryOpen(InetAddress address, String listener) {
-        int ofListener = listenerLimits.getOrDefault(listener, Integer.MAX_VALUE);
-        if (perListener.getOrDefault(listener, 0) >= ofListener) {
-            return "max.connections=" + ofListener + " of its listener are open already";
+        int listenerLimit = listenerLimits.getOrDefault(listener, Integer.MAX_VALUE);
+        if (perListener.getOrDefault(listener, 0) >= listenerLimit) {
+            return "max.connections=" + listenerLimit + " of its listener are open already";
         }
-        @Nullable Integer own = exceptions.get(address);
-        if (!refusesEveryAddress() && perAddress.getOrDefault(address, 0) >= (own == null ? mostPerAddress : own)) {
-            return (own == null
-                            ? "max.connections.per.ip=" + mostPerAddress
-                            : "max.connections.per.ip.overrides=" + address.getHostAddress() + ":" + own)
+        @Nullable Integer override = overrides.get(address);
+        if (!rejectsEveryAddress() && perAddress.getOrDefault(address, 0) >= (override == null ? maxPerAddress : override)) {
+            return (override == null
+                            ? "max.connections.per.ip=" + maxPerAddress
+                            : "max.connections.per.ip.overrides=" + address.getHostAddress() + ":" + override)
                     + " are open from its address already";
         }
         perListener.merge(listener, 1, Integer::sum);
@@ -63,10 +63,10 @@ final class ConnectionLimits {
 
     /** The broker's limit, if it is reached; empty: the caller has a slot until {@link #releaseSlot}. */
     synchronized String tryTakeSlot() {
-        if (total >= most) {
-            return "max.connections=" + most + " are open already";
+        if (total >= maxConnections) {
+            return "max.connections=" + maxConnections + " are open already";
         }
-        if (refusesEveryAddress()) {
+        if (rejectsEveryAddress()) {
             return "max.connections.per.ip=0 are open from its address already";
         }
         total++;
@@ -77,8 +77,8 @@ final class ConnectionLimits {
      * Such a limit is refused now, but an earlier release may have stored it. It keeps that release's meaning, so that brokers still
      * replicate and an administrator can remove it.
      */
-    private boolean refusesEveryAddress() {
-        return mostPerAddress == 0 && exceptions.isEmpty();
+    private boolean rejectsEveryAddress() {
+        return maxPerAddress == 0 && overrides.isEmpty();
     }
 
     synchronized void releaseSlot() {

@@ -17,7 +17,7 @@ final class FrameAssembler {
     static final int LENGTH_BYTES = 4;
 
     /** API key, version and correlation id. */
-    static final int FRAME_BYTES_MIN = 8;
+    static final int MIN_FRAME_BYTES = 8;
 
     private static final int GATHER_BYTES_MIN = 16 << 10;
 
@@ -37,29 +37,29 @@ final class FrameAssembler {
     private static final int HTTP_POST = 0x504F;
 
     private final ByteBufAllocator allocator;
-    private int frameBytesMin = FRAME_BYTES_MIN;
+    private int frameBytesMin = MIN_FRAME_BYTES;
     private int frameBytesMax;
-    private String limit;
+    private String limitName;
     private @Nullable ByteBuf input;
 
     /**
-     * @param limit what {@code frameBytesMax} is, to end a sentence
+     * @param limitName what {@code frameBytesMax} is, to end a sentence
      */
-    FrameAssembler(ByteBufAllocator allocator, int frameBytesMax, String limit) {
+    FrameAssembler(ByteBufAllocator allocator, int frameBytesMax, String limitName) {
         this.allocator = allocator;
         this.frameBytesMax = frameBytesMax;
-        this.limit = limit;
+        this.limitName = limitName;
     }
 
     /** Other bounds from the next frame on. */
-    void change(int bytesMin, int bytesMax, String limitNow) {
+    void setLimits(int bytesMin, int bytesMax, String newLimitName) {
         frameBytesMin = bytesMin;
         frameBytesMax = bytesMax;
-        limit = limitNow;
+        limitName = newLimitName;
     }
 
     /** How much a channel reads at once, so that most frames arrive whole. */
-    static RecvByteBufAllocator reads() {
+    static RecvByteBufAllocator receiveAllocator() {
         return new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX);
     }
 
@@ -81,9 +81,9 @@ final class FrameAssembler {
     /** Moves the beginning of a frame to a buffer with room for {@code more} bytes of it. */
     private ByteBuf copy(ByteBuf old, int more) {
         long arrived = (long) old.readableBytes() + more;
-        long roomy = Math.max(4 * arrived, GATHER_BYTES_MIN);
-        long wanted = Math.max(arrived, LENGTH_BYTES + (long) Math.max(0, nextLength()));
-        ByteBuf copy = allocator.directBuffer((int) Math.min(roomy, wanted));
+        long maxCapacity = Math.max(4 * arrived, GATHER_BYTES_MIN);
+        long frameCapacity = Math.max(arrived, LENGTH_BYTES + (long) Math.max(0, nextLength()));
+        ByteBuf copy = allocator.directBuffer((int) Math.min(maxCapacity, frameCapacity));
         copy.writeBytes(old);
         old.release();
         input = copy;
@@ -104,7 +104,7 @@ final class FrameAssembler {
                         case HTTP_GET, HTTP_POST -> "it speaks HTTP, not Kafka's protocol";
                         default ->
                             "its next frame claims %d bytes; one has from %d to %d (%s)"
-                                    .formatted(length, frameBytesMin, frameBytesMax, limit);
+                                    .formatted(length, frameBytesMin, frameBytesMax, limitName);
                     });
         }
         return length;

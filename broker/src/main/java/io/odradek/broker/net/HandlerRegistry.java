@@ -27,9 +27,9 @@ public final class HandlerRegistry {
         }
     }
 
-    /** The same APIs, each served by what {@code change} makes of its handler. */
-    public HandlerRegistry with(UnaryOperator<ApiHandler<?>> change) {
-        return new HandlerRegistry(all.stream().map(change).toList());
+    /** The same APIs, each served by what {@code wrapper} makes of its handler. */
+    public HandlerRegistry wrap(UnaryOperator<ApiHandler<?>> wrapper) {
+        return new HandlerRegistry(all.stream().map(wrapper).toList());
     }
 
     /** Every handler, by API key. */

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * needing anybody who may wait here.</b> {@link RequestMemory} says why that is so for requests.
  */
 final class MemoryBudget {
-    private record Turn(int charge, Runnable then) {}
+    private record Waiter(int charge, Runnable callback) {}
 
     private final long limit;
     private final AtomicLong used = new AtomicLong();
-    private final ArrayDeque<Turn> line = new ArrayDeque<>();
-    private volatile boolean anyWaits;
+    private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
+    private volatile boolean hasWaiters;
 
     MemoryBudget(long limit) {
         this.limit = Math.max(1, limit);
@@ -36,71 +36,71 @@ final class MemoryBudget {
 
     /** Charges {@code bytes} if they fit and nobody waits. */
     boolean tryReserve(int bytes) {
-        return !anyWaits && take(charge(bytes));
+        return !hasWaiters && tryCharge(charge(bytes));
     }
 
     /**
      * Charges {@code bytes}, now or in their turn.
      *
-     * @param then called once they are charged, by whoever made room; must not block. Not called
+     * @param callback called once they are charged, by whoever made room; must not block. Not called
      *     when it is now.
      * @return whether it is now
      */
-    boolean reserve(int bytes, Runnable then) {
+    boolean reserve(int bytes, Runnable callback) {
         if (tryReserve(bytes)) {
             return true;
         }
-        synchronized (line) {
-            line.add(new Turn(charge(bytes), then));
-            anyWaits = true;
+        synchronized (waiters) {
+            waiters.add(new Waiter(charge(bytes), callback));
+            hasWaiters = true;
         }
         // Whoever made room just before may not have seen that somebody waits.
-        letIn();
+        admitWaiters();
         return false;
     }
 
     /** Gives up a place in the line. False when there is none: the bytes are charged already. */
     @SuppressWarnings("ReferenceEquality") // Asks for this very turn.
-    boolean leave(Runnable then) {
-        boolean waited;
-        synchronized (line) {
-            waited = line.removeIf(turn -> turn.then == then);
-            anyWaits = !line.isEmpty();
+    boolean cancel(Runnable callback) {
+        boolean removed;
+        synchronized (waiters) {
+            removed = waiters.removeIf(waiter -> waiter.callback == callback);
+            hasWaiters = !waiters.isEmpty();
         }
-        letIn();
-        return waited;
+        admitWaiters();
+        return removed;
     }
 
     /** Gives back what was charged for {@code bytes}. */
     void release(int bytes) {
-        long left = used.addAndGet(-charge(bytes));
-        if (left < 0) {
-            throw new IllegalStateException("released more bytes than were reserved: " + left);
+        long remaining = used.addAndGet(-charge(bytes));
+        if (remaining < 0) {
+            throw new IllegalStateException("released more bytes than were reserved: " + remaining);
         }
-        if (anyWaits) {
-            letIn();
+        if (hasWaiters) {
+            admitWaiters();
         }
     }
 
-    private void letIn() {
+    private void admitWaiters() {
         for (Runnable next = next(); next != null; next = next()) {
             next.run();
         }
     }
 
     private @Nullable Runnable next() {
-        synchronized (line) {
-            Turn first = line.peek();
-            if (first == null || !take(first.charge)) {
+        synchronized (waiters) {
+            Waiter first = waiters.peek();
+            if (first == null || !tryCharge(first.charge)) {
                 return null;
             }
-            line.remove();
-            anyWaits = !line.isEmpty();
-            return first.then;
+            waiters.remove();
+            hasWaiters = !waiters.isEmpty();
+            return first.callback;
         }
     }
 
-    private boolean take(int charge) {
+    private boolean tryCharge(int charge) {
         long now;
         do {
             now = used.get();

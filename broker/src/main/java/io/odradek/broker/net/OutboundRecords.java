@@ -14,10 +14,10 @@ public interface OutboundRecords extends RecordData {
      * once, on the connection's shard; the channel releases it once it is written, or at once when
      * the connection is gone.
      *
-     * @param room whether so many bytes may be copied into memory, where they stay until the client
+     * @param reserveMemory whether so many bytes may be copied into memory, where they stay until the client
      *     has taken them; they are charged by asking
      */
-    Object toMessage(IntPredicate room);
+    Object toMessage(IntPredicate reserveMemory);
 
     /** Lets go of what is held; nothing more if that was done or {@link #toMessage} called. */
     void drop();

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.odradek.broker.security.SaslLogin;
-import io.odradek.broker.tls.Tls;
+import io.odradek.broker.tls.ListenerTls;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.runtime.Names;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +25,12 @@ public final class PeerClient implements PeerTransport {
         }
     }
 
-    private final Names names;
+    private final Names resolver;
     private final Shards shards;
     private final String clientId;
-    private final PeerMemory memory;
+    private final PeerResponseMemory memory;
     private final @Nullable SaslLogin login;
-    private final @Nullable Tls tls;
+    private final @Nullable ListenerTls tls;
     private final SocketOptions options;
 
     /** To brokers that ask nobody who he is. */
@@ -43,22 +43,22 @@ public final class PeerClient implements PeerTransport {
      * @param tls how it encrypts, where the others do
      */
     public PeerClient(
-            Shards shards, String clientId, @Nullable SaslLogin login, @Nullable Tls tls, SocketOptions options) {
-        this(Names.SHARED, shards, clientId, PeerMemory.of(RequestMemory.directBytes()), login, tls, options);
+            Shards shards, String clientId, @Nullable SaslLogin login, @Nullable ListenerTls tls, SocketOptions options) {
+        this(Names.SHARED, shards, clientId, PeerResponseMemory.of(RequestMemory.directBytes()), login, tls, options);
     }
 
     PeerClient(
-            Names names,
+            Names resolver,
             Shards shards,
             String clientId,
-            PeerMemory memory,
+            PeerResponseMemory memory,
             @Nullable SaslLogin login,
-            @Nullable Tls tls,
+            @Nullable ListenerTls tls,
             SocketOptions options) {
         this.options = options;
         this.tls = tls;
         this.login = login;
-        this.names = names;
+        this.resolver = resolver;
         this.shards = shards;
         this.clientId = clientId;
         this.memory = memory;
@@ -66,12 +66,12 @@ public final class PeerClient implements PeerTransport {
 
     @Override
     public PeerTransport withClientId(String id) {
-        return new PeerClient(names, shards, id, memory, login, tls, options);
+        return new PeerClient(resolver, shards, id, memory, login, tls, options);
     }
 
     @Override
     public PeerLink connect(String host, int port, Shard shard, PeerLink.Events events) {
-        if (!(shard instanceof LoopShard loop)) {
+        if (!(shard instanceof EventLoopShard loop)) {
             throw new IllegalArgumentException("no event loop: " + shard);
         }
         PeerConnection connection = new PeerConnection(clientId, host, memory, events, login);
@@ -81,8 +81,8 @@ public final class PeerClient implements PeerTransport {
                 .group(loop.loop())
                 .channel(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.reads());
-        new PeerDial(names, bootstrap, loop, host, port, connection, tls).begin();
+                .option(ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.receiveAllocator());
+        new PeerConnector(resolver, bootstrap, loop, host, port, connection, tls).start();
         return connection;
     }
 }

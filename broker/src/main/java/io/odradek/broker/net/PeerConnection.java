@@ -27,28 +27,28 @@ import org.slf4j.LoggerFactory;
 final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
-    private static final int INTRODUCTION_MS = 2000;
+    private static final int LOGIN_TIMEOUT_MS = 2000;
 
     /** Includes a request to the KDC. */
-    private static final int KERBEROS_INTRODUCTION_MS = 15_000;
+    private static final int KERBEROS_LOGIN_TIMEOUT_MS = 15_000;
 
     /** After this part of the time for which the other knows who this is, it hears so again: its answers may have to wait. */
-    private static final double SESSION_PART = 0.5;
+    private static final double REAUTHENTICATION_FRACTION = 0.5;
 
-    private record Sent(ApiKey key, short version, int correlationId) {}
+    private record SentRequest(ApiKey key, short version, int correlationId) {}
 
     private final String clientId;
     private final String host;
-    private final PeerMemory memory;
+    private final PeerResponseMemory memory;
     private final Events events;
     private final @Nullable SaslLogin login;
-    private @Nullable PeerIntroduction introduction;
-    private boolean known;
-    private final ArrayDeque<Sent> unanswered = new ArrayDeque<>();
+    private @Nullable InterBrokerAuthenticator authenticator;
+    private boolean authenticated;
+    private final ArrayDeque<SentRequest> inFlight = new ArrayDeque<>();
     private @Nullable Channel channel;
     private @Nullable ChannelHandlerContext ctx;
     private @Nullable FrameAssembler frames;
-    private @Nullable PeerAdmission admission;
+    private @Nullable PeerResponseAdmission admission;
     private int nextCorrelationId;
     private boolean closed;
     private boolean flushPending;
@@ -56,7 +56,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     /**
      * @param login how it authenticates, where it has to
      */
-    PeerConnection(String clientId, String host, PeerMemory memory, Events events, @Nullable SaslLogin login) {
+    PeerConnection(String clientId, String host, PeerResponseMemory memory, Events events, @Nullable SaslLogin login) {
         this.host = host;
         this.login = login;
         this.clientId = clientId;
@@ -69,7 +69,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     }
 
     /** Another attempt to reach the broker, at the next of its addresses. */
-    void trying(Channel attempt) {
+    void onConnectAttempt(Channel attempt) {
         channel = attempt;
     }
 
@@ -81,29 +81,29 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
             return;
         }
         ctx = context;
-        frames = new FrameAssembler(context.alloc(), memory.answerBytesMax(), PeerMemory.ANSWER_LIMIT);
-        admission = new PeerAdmission(memory.large(), context.executor(), () -> takeAll(context));
+        frames = new FrameAssembler(context.alloc(), memory.maxResponseBytes(), PeerResponseMemory.RESPONSE_LIMIT);
+        admission = new PeerResponseAdmission(memory.large(), context.executor(), () -> processResponses(context));
         if (login == null) {
             events.connected();
         } else {
-            introduce(context, login);
+            authenticate(context, login);
             boolean kerberos = login.mechanism().equals(KerberosMechanism.NAME);
-            later(context, kerberos ? KERBEROS_INTRODUCTION_MS : INTRODUCTION_MS, () -> {
-                if (!known) {
-                    end("it did not answer this broker's login in time");
+            schedule(context, kerberos ? KERBEROS_LOGIN_TIMEOUT_MS : LOGIN_TIMEOUT_MS, () -> {
+                if (!authenticated) {
+                    fail("it did not answer this broker's login in time");
                 }
             });
         }
     }
 
-    private void introduce(ChannelHandlerContext context, SaslLogin by) {
+    private void authenticate(ChannelHandlerContext context, SaslLogin saslLogin) {
         if (!closed) {
-            introduction = new PeerIntroduction(this, by, host, context.executor());
-            introduction.begin();
+            authenticator = new InterBrokerAuthenticator(this, saslLogin, host, context.executor());
+            authenticator.start();
         }
     }
 
-    private static void later(ChannelHandlerContext context, long ms, Runnable task) {
+    private static void schedule(ChannelHandlerContext context, long ms, Runnable task) {
         var _ = context.executor().schedule(task, ms, TimeUnit.MILLISECONDS);
     }
 
@@ -112,15 +112,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
      *
      * @param sessionMs for how long; 0: for ever
      */
-    void introduced(long sessionMs) {
-        introduction = null;
+    void onAuthenticated(long sessionMs) {
+        authenticator = null;
         ChannelHandlerContext context = ctx;
-        SaslLogin by = login;
-        if (sessionMs > 0 && context != null && by != null) {
-            later(context, (long) (sessionMs * SESSION_PART), () -> introduce(context, by));
+        SaslLogin saslLogin = login;
+        if (sessionMs > 0 && context != null && saslLogin != null) {
+            schedule(context, (long) (sessionMs * REAUTHENTICATION_FRACTION), () -> authenticate(context, saslLogin));
         }
-        if (!known) {
-            known = true;
+        if (!authenticated) {
+            authenticated = true;
             events.connected();
         }
     }
@@ -133,46 +133,46 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
             return;
         }
         frames.add(bytes);
-        takeAll(context);
+        processResponses(context);
     }
 
     /** Takes every whole answer, unless the next has to wait for memory. */
-    private void takeAll(ChannelHandlerContext context) {
+    private void processResponses(ChannelHandlerContext context) {
         try {
             while (!closed && frames != null && admission != null) {
-                boolean room = admission.ask(frames.nextLength());
-                context.channel().config().setAutoRead(room);
-                ByteBuf frame = room ? frames.next() : null;
+                boolean admitted = admission.tryAdmit(frames.nextLength());
+                context.channel().config().setAutoRead(admitted);
+                ByteBuf frame = admitted ? frames.next() : null;
                 if (frame == null) {
                     return;
                 }
                 try {
-                    take(frame);
+                    processResponse(frame);
                 } finally {
                     frame.release();
-                    admission.done();
+                    admission.release();
                 }
             }
         } catch (BadFrameException | MalformedMessageException | UnsupportedVersionException e) {
-            end("it sent what is no response: " + e.getMessage());
+            fail("it sent what is no response: " + e.getMessage());
         }
     }
 
-    private void take(ByteBuf frame) {
-        Sent sent = unanswered.poll();
-        if (sent == null) {
-            end("it sent a response to no request");
+    private void processResponse(ByteBuf frame) {
+        SentRequest sentRequest = inFlight.poll();
+        if (sentRequest == null) {
+            fail("it sent a response to no request");
             return;
         }
         WireReader in = new WireReader(frame.nioBuffer());
-        ResponseHeader header = Frames.readResponseHeader(in, sent.key, sent.version);
-        if (header.correlationId() != sent.correlationId) {
-            end("its responses are out of order");
+        ResponseHeader header = Frames.readResponseHeader(in, sentRequest.key, sentRequest.version);
+        if (header.correlationId() != sentRequest.correlationId) {
+            fail("its responses are out of order");
             return;
         }
-        Response response = Frames.readResponseBody(in, sent.key, sent.version);
-        if (introduction != null && (sent.key == ApiKey.SASL_HANDSHAKE || sent.key == ApiKey.SASL_AUTHENTICATE)) {
-            introduction.response(response);
+        Response response = Frames.readResponseBody(in, sentRequest.key, sentRequest.version);
+        if (authenticator != null && (sentRequest.key == ApiKey.SASL_HANDSHAKE || sentRequest.key == ApiKey.SASL_AUTHENTICATE)) {
+            authenticator.response(response);
         } else {
             events.response(response);
         }
@@ -185,7 +185,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
             return;
         }
         int id = nextCorrelationId++;
-        unanswered.add(new Sent(request.apiKey(), version, id));
+        inFlight.add(new SentRequest(request.apiKey(), version, id));
         OutFrame frame = OutFrame.request(id, clientId, request, version);
         ByteBuf buffer = context.alloc().directBuffer(frame.bufferBytes(), frame.bufferBytes());
         try {
@@ -219,7 +219,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        end("the connection was closed");
+        fail("the connection was closed");
     }
 
     @Override
@@ -227,7 +227,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         if (!(cause instanceof java.io.IOException)) {
             LOG.error("A connection to another broker failed unexpectedly.", cause);
         }
-        end(String.valueOf(cause.getMessage()));
+        fail(String.valueOf(cause.getMessage()));
     }
 
     @Override
@@ -247,10 +247,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     }
 
     /** Closes, and says so. */
-    void end(String why) {
+    void fail(String reason) {
         if (!closed) {
             close();
-            events.closed(why);
+            events.closed(reason);
         }
     }
 }

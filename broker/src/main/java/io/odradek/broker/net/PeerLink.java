@@ -23,6 +23,6 @@ public interface PeerLink {
         void response(Response response);
 
         /** The link is gone or could not be made; nothing follows. */
-        void closed(String why);
+        void closed(String reason);
     }
 }

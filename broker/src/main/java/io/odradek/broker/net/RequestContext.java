@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param byToken whether it showed a delegation token for that (KIP-48)
  * @param listener the name of the listener it came through
  * @param shard the connection's
- * @param judgedBy the ACLs by which it was let in, always the same object for the same ones; null
+ * @param withAuthorization the ACLs by which it was let in, always the same object for the same ones; null
  *     where there are none
- * @param rights for topics that the request does not name
+ * @param permissions for topics that the request does not name
  * @param pluginPrincipal the object that a principal builder returned, for an authorizer plug-in; null without a builder
  */
 public record RequestContext(
@@ -26,8 +26,8 @@ public record RequestContext(
         String listener,
         Shard shard,
         ClientSoftware software,
-        @Nullable Object judgedBy,
-        TopicRights rights,
+        @Nullable Object withAuthorization,
+        TopicPermissions permissions,
         @Nullable Object pluginPrincipal) {
     /** Who did not say who he is. */
     static final String ANONYMOUS = "User:ANONYMOUS";
@@ -44,7 +44,7 @@ public record RequestContext(
                 shard,
                 ClientSoftware.UNKNOWN,
                 null,
-                TopicRights.ALL);
+                TopicPermissions.ALL);
     }
 
     public RequestContext(
@@ -56,13 +56,13 @@ public record RequestContext(
             String listener,
             Shard shard,
             ClientSoftware software,
-            @Nullable Object judgedBy,
-            TopicRights rights) {
-        this(apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, judgedBy, rights, null);
+            @Nullable Object authorizationVersion,
+            TopicPermissions permissions) {
+        this(apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, authorizationVersion, permissions, null);
     }
 
     /** Whether it showed by itself who it is, without a token that somebody else may have passed on. */
-    public boolean isKnown() {
+    public boolean isAuthenticatedWithoutToken() {
         return !byToken && !principal.equals(ANONYMOUS);
     }
 
@@ -83,11 +83,11 @@ public record RequestContext(
                 shard,
                 ClientSoftware.UNKNOWN,
                 null,
-                TopicRights.ALL,
+                TopicPermissions.ALL,
                 pluginPrincipal);
     }
 
-    public RequestContext judgedBy(Object acls, TopicRights granted) {
+    public RequestContext withAuthorization(Object acls, TopicPermissions granted) {
         return new RequestContext(
                 apiVersion,
                 clientId,

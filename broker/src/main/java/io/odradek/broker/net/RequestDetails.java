@@ -8,24 +8,24 @@ import java.util.concurrent.atomic.LongAdder;
  *
  * @param versions how many came in each
  * @param successes answers, or parts of them, without an error
- * @param unanswered how many wait now
+ * @param inFlight how many wait now
  */
 public record RequestDetails(
-        Durations total,
-        Durations local,
-        Durations remote,
-        Durations queue,
+        LatencyHistogram total,
+        LatencyHistogram local,
+        LatencyHistogram remote,
+        LatencyHistogram queue,
         AtomicLongArray versions,
         LongAdder successes,
-        LongAdder unanswered) {
+        LongAdder inFlight) {
     private static final int VERSIONS = 32;
 
     RequestDetails() {
         this(
-                new Durations(),
-                new Durations(),
-                new Durations(),
-                new Durations(),
+                new LatencyHistogram(),
+                new LatencyHistogram(),
+                new LatencyHistogram(),
+                new LatencyHistogram(),
                 new AtomicLongArray(VERSIONS),
                 new LongAdder(),
                 new LongAdder());

@@ -26,15 +26,15 @@ final class RequestDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
 
     private final HandlerRegistry handlers;
-    private final @Nullable Guest guest;
+    private final @Nullable OverflowConnection overflow;
 
     /**
-     * @param guest whose requests these are, when they must show who asks; null for the requests of
+     * @param overflow whose requests these are, when they must show who asks; null for the requests of
      *     all other connections
      */
-    RequestDispatcher(HandlerRegistry handlers, @Nullable Guest guest) {
+    RequestDispatcher(HandlerRegistry handlers, @Nullable OverflowConnection overflow) {
         this.handlers = handlers;
-        this.guest = guest;
+        this.overflow = overflow;
     }
 
     /**
@@ -43,31 +43,31 @@ final class RequestDispatcher {
      * <p>Only records are read from the frame while they are handled. Of every other request the
      * frame is free before that, for its handling may have to wait for others.
      */
-    void dispatch(Connection connection, ByteBuf frame, @Nullable MemoryBudget charged) {
-        Authentication who = connection.authentication();
-        if (!who.refusal().isEmpty()) {
-            Exchange.free(frame, charged); // One guess a connection: it is about to be closed.
+    void dispatch(ClientConnection connection, ByteBuf frame, @Nullable MemoryBudget charged) {
+        ServerAuthenticator authenticator = connection.authenticator();
+        if (!authenticator.closeReason().isEmpty()) {
+            InFlightRequest.free(frame, charged); // One guess a connection: it is about to be closed.
             return;
         }
-        if (who.awaitsMessage()) {
-            hear(connection, frame, charged);
+        if (authenticator.awaitsRawToken()) {
+            handleRawSaslToken(connection, frame, charged);
             return;
         }
         long now = System.nanoTime();
-        boolean records = frame.getShort(frame.readerIndex()) == ApiKey.PRODUCE.id();
+        boolean isProduce = frame.getShort(frame.readerIndex()) == ApiKey.PRODUCE.id();
         ByteBuffer bytes = frame.nioBuffer();
-        WireReader in = records ? new WireReader(bytes) : WireReader.copying(bytes);
+        WireReader in = isProduce ? new WireReader(bytes) : WireReader.copying(bytes);
         RequestHeader header;
         @Nullable ApiHandler<?> handler;
         try {
             header = Frames.readRequestHeader(in);
             handler = handlers.find(header.requestApiKey());
         } catch (MalformedMessageException | UnsupportedVersionException e) {
-            abandon(connection, frame, charged, String.valueOf(e.getMessage()));
+            discardAndClose(connection, frame, charged, String.valueOf(e.getMessage()));
             return;
         }
         if (handler == null) {
-            abandon(
+            discardAndClose(
                     connection,
                     frame,
                     charged,
@@ -76,93 +76,93 @@ final class RequestDispatcher {
         }
         short version = header.requestApiVersion();
         if (version < handler.minVersion() || version > handler.maxVersion()) {
-            refuse(connection, frame, charged, header, handler, now);
+            rejectVersion(connection, frame, charged, header, handler, now);
             return;
         }
         Request body;
         try {
             body = Frames.readRequestBody(in, header);
         } catch (MalformedMessageException e) {
-            abandon(connection, frame, charged, "%s version %d: %s".formatted(handler.key(), version, e.getMessage()));
+            discardAndClose(connection, frame, charged, "%s version %d: %s".formatted(handler.key(), version, e.getMessage()));
             return;
         }
-        if (guest != null && !guest.mayAsk(body)) {
-            abandon(connection, frame, charged, guest.refusal());
+        if (overflow != null && !overflow.admits(body)) {
+            discardAndClose(connection, frame, charged, overflow.closeReason());
             return;
         }
-        if (!records) {
-            Exchange.free(frame, charged);
+        if (!isProduce) {
+            InFlightRequest.free(frame, charged);
         }
-        Exchange exchange = new Exchange(
+        InFlightRequest inFlightRequest = new InFlightRequest(
                 connection,
-                records ? frame : null,
-                records ? charged : null,
+                isProduce ? frame : null,
+                isProduce ? charged : null,
                 handler.key(),
                 version,
                 header.correlationId(),
                 now);
-        connection.begin(exchange);
-        if (body instanceof FetchRequest fetch && Guest.isOfBroker(fetch)) {
-            exchange.isOfFollower();
-        } else if (body instanceof ApiVersionsRequest greeting) {
-            connection.greeted(greeting);
+        connection.begin(inFlightRequest);
+        if (body instanceof FetchRequest fetch && OverflowConnection.isFromBroker(fetch)) {
+            inFlightRequest.markFromFollower();
+        } else if (body instanceof ApiVersionsRequest apiVersions) {
+            connection.onApiVersions(apiVersions);
         }
-        if (who.hears(handler.key())) {
-            introduce(connection, body, exchange);
+        if (authenticator.handles(handler.key())) {
+            handleSaslRequest(connection, body, inFlightRequest);
             return;
         }
-        String hindrance = handler.key() == ApiKey.API_VERSIONS ? "" : who.hindrance();
-        if (hindrance.isEmpty()) {
-            handle(connection, handler, context(connection, header), body, exchange);
+        String blockedReason = handler.key() == ApiKey.API_VERSIONS ? "" : authenticator.blockedReason();
+        if (blockedReason.isEmpty()) {
+            handle(connection, handler, context(connection, header), body, inFlightRequest);
         } else {
-            fail(connection, exchange, "it asks for %s %s".formatted(handler.key(), hindrance));
+            fail(connection, inFlightRequest, "it asks for %s %s".formatted(handler.key(), blockedReason));
         }
     }
 
     /** A client shows who it is, or does so again. */
-    private static void introduce(Connection connection, Request body, Exchange exchange) {
-        Authentication who = connection.authentication();
+    private static void handleSaslRequest(ClientConnection connection, Request body, InFlightRequest inFlightRequest) {
+        ServerAuthenticator authenticator = connection.authenticator();
         if (body instanceof SaslHandshakeRequest handshake) {
-            Response answer = who.choose(handshake, exchange.version);
-            connection.introduced(() -> exchange.reply(answer));
+            Response response = authenticator.handshake(handshake, inFlightRequest.version);
+            connection.finishAuthenticationStep(() -> inFlightRequest.reply(response));
         } else {
             connection.afterStep(
-                    who.hear((SaslAuthenticateRequest) body),
-                    answer -> answer.ifPresentOrElse(exchange::reply, exchange::noReply));
+                    authenticator.authenticate((SaslAuthenticateRequest) body),
+                    response -> response.ifPresentOrElse(inFlightRequest::reply, inFlightRequest::noReply));
         }
     }
 
-    private static void hear(Connection connection, ByteBuf frame, @Nullable MemoryBudget charged) {
+    private static void handleRawSaslToken(ClientConnection connection, ByteBuf frame, @Nullable MemoryBudget charged) {
         ByteString message = ByteString.copyFrom(frame.nioBuffer());
-        Exchange.free(frame, charged);
-        connection.afterStep(connection.authentication().hear(message), answer -> answer.ifPresent(connection::send));
+        InFlightRequest.free(frame, charged);
+        connection.afterStep(connection.authenticator().authenticate(message), response -> response.ifPresent(connection::send));
     }
 
-    private static RequestContext context(Connection connection, RequestHeader header) {
+    private static RequestContext context(ClientConnection connection, RequestHeader header) {
         String clientId = header.clientId();
-        Peer peer = connection.peer();
+        ClientEndpoint peer = connection.peer();
         return new RequestContext(
                 header.requestApiVersion(),
                 clientId == null ? "" : clientId,
                 peer.host(),
-                connection.authentication().principal(),
-                connection.authentication().isByToken(),
+                connection.authenticator().principal(),
+                connection.authenticator().isByToken(),
                 peer.listener(),
                 connection.shard(),
                 connection.software(),
                 null,
-                TopicRights.ALL,
-                connection.authentication().pluginPrincipal());
+                TopicPermissions.ALL,
+                connection.authenticator().pluginPrincipal());
     }
 
     @SuppressWarnings({"unchecked", "CatchingUnchecked"
     }) // The key decides a body's type; a bug in one handler must not take others down.
     private static <Q extends Request> void handle(
-            Connection connection, ApiHandler<Q> handler, RequestContext context, Request body, Exchange exchange) {
+            ClientConnection connection, ApiHandler<Q> handler, RequestContext context, Request body, InFlightRequest inFlightRequest) {
         Q request = (Q) body;
         try {
-            handler.handle(context, request, exchange);
-            exchange.handled(System.nanoTime());
+            handler.handle(context, request, inFlightRequest);
+            inFlightRequest.handled(System.nanoTime());
         } catch (RuntimeException e) {
             LOG.error(
                     "Handling {} version {} from client '{}' at {} failed; it is told"
@@ -172,29 +172,29 @@ final class RequestDispatcher {
                     context.clientId(),
                     connection,
                     e);
-            if (exchange.isAnswered()) {
+            if (inFlightRequest.hasResponded()) {
                 return;
             }
-            Optional<Response> answer =
+            Optional<Response> response =
                     handler.failure(context, request, ErrorCode.UNKNOWN_SERVER_ERROR, "The broker's log says why.");
-            if (answer.isPresent()) {
-                exchange.reply(answer.get());
+            if (response.isPresent()) {
+                inFlightRequest.reply(response.get());
             } else {
-                fail(connection, exchange, "its request failed and the protocol has no answer for that");
+                fail(connection, inFlightRequest, "its request failed and the protocol has no answer for that");
             }
         }
     }
 
-    private static void refuse(
-            Connection connection,
+    private static void rejectVersion(
+            ClientConnection connection,
             ByteBuf frame,
             @Nullable MemoryBudget charged,
             RequestHeader header,
             ApiHandler<?> handler,
             long now) {
-        Optional<Response> answer = handler.unsupportedVersion();
-        if (answer.isEmpty()) {
-            abandon(
+        Optional<Response> response = handler.unsupportedVersion();
+        if (response.isEmpty()) {
+            discardAndClose(
                     connection,
                     frame,
                     charged,
@@ -206,19 +206,19 @@ final class RequestDispatcher {
                                     handler.maxVersion()));
             return;
         }
-        Exchange.free(frame, charged);
-        Exchange exchange = new Exchange(connection, null, null, handler.key(), (short) 0, header.correlationId(), now);
-        connection.begin(exchange);
-        exchange.reply(answer.get());
+        InFlightRequest.free(frame, charged);
+        InFlightRequest inFlightRequest = new InFlightRequest(connection, null, null, handler.key(), (short) 0, header.correlationId(), now);
+        connection.begin(inFlightRequest);
+        inFlightRequest.reply(response.get());
     }
 
-    private static void fail(Connection connection, Exchange exchange, String why) {
-        exchange.noReply();
-        connection.reject(why);
+    private static void fail(ClientConnection connection, InFlightRequest inFlightRequest, String reason) {
+        inFlightRequest.noReply();
+        connection.reject(reason);
     }
 
-    private static void abandon(Connection connection, ByteBuf frame, @Nullable MemoryBudget charged, String why) {
-        Exchange.free(frame, charged);
-        connection.reject(why);
+    private static void discardAndClose(ClientConnection connection, ByteBuf frame, @Nullable MemoryBudget charged, String reason) {
+        InFlightRequest.free(frame, charged);
+        connection.reject(reason);
     }
 }

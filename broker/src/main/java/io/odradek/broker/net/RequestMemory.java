@@ -26,7 +26,7 @@ final class RequestMemory {
     static final int SMALL = 256 << 10;
 
     /** Who has sent no more of a request has only announced it. */
-    static final int ANNOUNCEMENT = 1 << 10;
+    static final int MIN_BYTES_TO_RESERVE = 1 << 10;
 
     private final MemoryBudget records;
     private final MemoryBudget arriving;
@@ -46,30 +46,30 @@ final class RequestMemory {
 
     /** The memory outside the heap that this process may use. */
     static long directBytes() {
-        long most = PlatformDependent.maxDirectMemory();
-        return most > 0 ? most : Runtime.getRuntime().maxMemory();
+        long max = PlatformDependent.maxDirectMemory();
+        return max > 0 ? max : Runtime.getRuntime().maxMemory();
     }
 
     /**
      * Null where a request need not be charged.
      *
-     * @param whole whether all of it is there
+     * @param complete whether all of it is there
      */
     @Nullable
-    MemoryBudget of(int apiKey, int bytes, boolean whole) {
+    MemoryBudget of(int apiKey, int bytes, boolean complete) {
         if (apiKey == ApiKey.PRODUCE.id()) {
-            return whole ? records : arriving;
+            return complete ? records : arriving;
         }
         return bytes <= SMALL ? null : others;
     }
 
     /** Whether a request that holds some of it must be there soon: it may keep replicas waiting. */
-    boolean isUrgent(MemoryBudget budget) {
+    boolean hasArrivalTimeout(MemoryBudget budget) {
         return budget == others;
     }
 
     /** Why a request of so many bytes can never be held, to end a sentence; empty if it can. */
-    String refusal(int bytes) {
+    String rejectionReason(int bytes) {
         if (bytes <= directBytes / 2) {
             return "";
         }

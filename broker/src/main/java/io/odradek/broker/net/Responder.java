@@ -46,7 +46,7 @@ public interface Responder {
      * Closes the connection: the only way to tell a client of a failure to which the protocol has
      * no answer.
      *
-     * @param why the end of a sentence that begins with the connection
+     * @param reason the end of a sentence that begins with the connection
      */
-    void close(String why);
+    void close(String reason);
 }

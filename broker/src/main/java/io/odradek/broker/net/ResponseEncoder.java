@@ -20,15 +20,15 @@ final class ResponseEncoder {
     /**
      * Writes without flushing; returns the bytes the frame takes.
      *
-     * @param room as {@link OutboundRecords#toMessage} asks for it
+     * @param reserveMemory as {@link OutboundRecords#toMessage} asks for it
      */
     static int write(
-            ChannelHandlerContext context, Outlet outlet, Exchange exchange, Response response, IntPredicate room) {
-        OutFrame frame = OutFrame.response(exchange.correlationId, response, exchange.version);
+            ChannelHandlerContext context, ResponseWriter writer, InFlightRequest inFlightRequest, Response response, IntPredicate reserveMemory) {
+        OutFrame frame = OutFrame.response(inFlightRequest.correlationId, response, inFlightRequest.version);
         int bytes = frame.bufferBytes();
         ByteBuf buffer = context.alloc().directBuffer(bytes, bytes);
         try {
-            frame.write(buffer.nioBuffer(0, bytes), new Sender(context, outlet, buffer, room));
+            frame.write(buffer.nioBuffer(0, bytes), new Sender(context, writer, buffer, reserveMemory));
         } finally {
             buffer.release();
         }
@@ -55,7 +55,7 @@ final class ResponseEncoder {
     }
 
     /** Sends the chunks of a frame in order. */
-    private record Sender(ChannelHandlerContext context, Outlet outlet, ByteBuf buffer, IntPredicate room)
+    private record Sender(ChannelHandlerContext context, ResponseWriter writer, ByteBuf buffer, IntPredicate reserveMemory)
             implements WireWriter.Chunks {
 
         @Override
@@ -66,7 +66,7 @@ final class ResponseEncoder {
         @Override
         public void records(RecordData data) {
             switch (data) {
-                case OutboundRecords outbound -> send(outbound.toMessage(room));
+                case OutboundRecords outbound -> send(outbound.toMessage(reserveMemory));
                 case ByteRecords(var bytes) -> send(Unpooled.wrappedBuffer(bytes));
                 default -> {
                     ByteBuf copy = context.alloc().directBuffer(data.sizeInBytes());
@@ -77,7 +77,7 @@ final class ResponseEncoder {
         }
 
         private void send(Object message) {
-            outlet.send(context, message);
+            writer.send(context, message);
         }
     }
 }

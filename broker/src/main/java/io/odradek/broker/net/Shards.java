@@ -22,27 +22,27 @@ import java.util.stream.Stream;
  */
 public final class Shards implements AutoCloseable {
     private final EventLoopGroup group;
-    private final List<LoopShard> shards;
+    private final List<EventLoopShard> shards;
     private final EventLoopGroup controlGroup;
-    private final LoopShard control;
+    private final EventLoopShard control;
     private final boolean epoll;
-    private final List<Turn> turns;
+    private final List<Turn> iterations;
 
     public Shards(int count) {
         epoll = Epoll.isAvailable();
-        LoopTurns shardTurns = new LoopTurns(io(epoll));
-        LoopTurns controlTurns = new LoopTurns(NioIoHandler.newFactory());
-        group = new MultiThreadIoEventLoopGroup(count, threads("shard"), shardTurns);
-        controlGroup = new MultiThreadIoEventLoopGroup(1, threads("control"), controlTurns);
-        turns = Stream.of(shardTurns, controlTurns)
-                .flatMap(t -> t.turns().stream())
+        IterationTrackingIoHandlerFactory shardIterations = new IterationTrackingIoHandlerFactory(io(epoll));
+        IterationTrackingIoHandlerFactory controlIterations = new IterationTrackingIoHandlerFactory(NioIoHandler.newFactory());
+        group = new MultiThreadIoEventLoopGroup(count, threads("shard"), shardIterations);
+        controlGroup = new MultiThreadIoEventLoopGroup(1, threads("control"), controlIterations);
+        iterations = Stream.of(shardIterations, controlIterations)
+                .flatMap(t -> t.iterations().stream())
                 .toList();
-        List<LoopShard> all = new ArrayList<>(count);
+        List<EventLoopShard> all = new ArrayList<>(count);
         for (EventExecutor loop : group) {
-            all.add(new LoopShard((EventLoop) loop));
+            all.add(new EventLoopShard((EventLoop) loop));
         }
         shards = List.copyOf(all);
-        control = new LoopShard(controlGroup.next());
+        control = new EventLoopShard(controlGroup.next());
     }
 
     private static DefaultThreadFactory threads(String name) {
@@ -72,8 +72,8 @@ public final class Shards implements AutoCloseable {
     }
 
     /** The heartbeat of each, the control shard's last. */
-    public List<Turn> turns() {
-        return turns;
+    public List<Turn> iterations() {
+        return iterations;
     }
 
     EventLoopGroup group() {
@@ -87,8 +87,8 @@ public final class Shards implements AutoCloseable {
 
     /** The shard of a connection's loop. */
     @SuppressWarnings("ReferenceEquality") // There is one object to a loop.
-    LoopShard of(EventLoop loop) {
-        for (LoopShard shard : shards) {
+    EventLoopShard of(EventLoop loop) {
+        for (EventLoopShard shard : shards) {
             if (shard.loop() == loop) {
                 return shard;
             }
@@ -99,9 +99,9 @@ public final class Shards implements AutoCloseable {
     /** Stops the loops; returns when their threads have ended, or after two seconds. */
     @Override
     public void close() {
-        var data = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        var own = controlGroup.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        data.awaitUninterruptibly(1, TimeUnit.SECONDS);
-        own.awaitUninterruptibly(1, TimeUnit.SECONDS);
+        var dataShutdown = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var controlShutdown = controlGroup.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        dataShutdown.awaitUninterruptibly(1, TimeUnit.SECONDS);
+        controlShutdown.awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
 }

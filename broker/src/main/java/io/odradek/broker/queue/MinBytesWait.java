@@ -15,8 +15,8 @@ final class MinBytesWait {
     static final int ENOUGH = Integer.MAX_VALUE;
 
     private final Shard shard;
-    private final QueueShards queues;
-    private final SessionCall.Session session;
+    private final SharePartitionRouter queues;
+    private final DelayedShareFetch.Session session;
     private final ShareCall call;
     private final Predicate<PartitionKey> readable;
     private final Runnable satisfied;
@@ -27,8 +27,8 @@ final class MinBytesWait {
     /** @param satisfied has to call {@link #end} */
     MinBytesWait(
             Shard shard,
-            QueueShards queues,
-            SessionCall.Session session,
+            SharePartitionRouter queues,
+            DelayedShareFetch.Session session,
             ShareCall call,
             Predicate<PartitionKey> readable,
             Runnable satisfied) {

@@ -1,6 +1,6 @@
 package io.odradek.broker.queue;
 
-import io.odradek.broker.net.TopicRights;
+import io.odradek.broker.net.TopicPermissions;
 import io.odradek.broker.queue.rules.Acknowledgement;
 import io.odradek.broker.replica.rules.PartitionKey;
 import java.util.List;
@@ -24,9 +24,9 @@ public record ShareCall(
         Map<PartitionKey, List<Acknowledgement>> acknowledgements,
         List<PartitionKey> added,
         List<PartitionKey> forgotten,
-        Want want,
+        AcquireLimits limits,
         int waitMs,
-        TopicRights rights,
+        TopicPermissions rights,
         BooleanSupplier connected,
         int minBytes) {
     /** One that is complete with its first record. */
@@ -37,15 +37,15 @@ public record ShareCall(
             Map<PartitionKey, List<Acknowledgement>> acknowledgements,
             List<PartitionKey> added,
             List<PartitionKey> forgotten,
-            Want want,
+            AcquireLimits limits,
             int waitMs,
-            TopicRights rights,
+            TopicPermissions rights,
             BooleanSupplier connected) {
-        this(group, member, epoch, acknowledgements, added, forgotten, want, waitMs, rights, connected, 1);
+        this(group, member, epoch, acknowledgements, added, forgotten, limits, waitMs, rights, connected, 1);
     }
 
     boolean fetches() {
-        return !want.isMet() && epoch != CLOSE;
+        return !limits.isExhausted() && epoch != CLOSE;
     }
 
     public static final int OPEN = 0;

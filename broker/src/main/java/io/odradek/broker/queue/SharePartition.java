@@ -1,18 +1,18 @@
 package io.odradek.broker.queue;
 
 import io.odradek.broker.coordinator.share.ShareCoordinator;
-import io.odradek.broker.coordinator.share.ShareKey;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.ShareState;
-import io.odradek.broker.coordinator.share.Span;
+import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.queue.rules.Acknowledgement;
-import io.odradek.broker.queue.rules.Ledger;
-import io.odradek.broker.queue.rules.ShareRules;
+import io.odradek.broker.queue.rules.InFlightRecords;
+import io.odradek.broker.queue.rules.ShareGroupConfig;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.log.io.ColdRead;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -31,31 +31,31 @@ import org.slf4j.LoggerFactory;
  * One partition for one share group, while this broker leads it in one epoch and somebody wants it: loads its state,
  * knows who waits for records, and ends when it is fenced or not needed any more. Confined to its shard.
  */
-final class SharePartition implements StateWriter.Listener {
+final class SharePartition implements ShareStateWriter.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
 
     /** The wall clock may be set, so nothing that depends on it is put off for longer. */
-    private static final long QUIET_MS_MAX = 10_000;
+    private static final long TIMER_MS_MAX = 10_000;
 
-    private final QueueTools tools;
-    private final ShareKey key;
+    private final SharePartitionContext tools;
+    private final SharePartitionKey key;
     private final PartitionKey partition;
     private final String topic;
     private final int leaderEpoch;
-    private final Runnable gone;
-    private final Set<Taker> takers = new LinkedHashSet<>();
-    private final SequencedSet<Taker> waiting = new LinkedHashSet<>();
+    private final Runnable onClose;
+    private final Set<AcquiringMember> members = new LinkedHashSet<>();
+    private final SequencedSet<AcquiringMember> waiting = new LinkedHashSet<>();
 
     /** Those that wait for MinBytes, and how many records were deliverable when they last measured. */
-    private final Set<Taker> measuring = new LinkedHashSet<>();
+    private final Set<AcquiringMember> measuring = new LinkedHashSet<>();
 
     private long measuredRecords;
-    private final Pauses pauses = new Pauses();
-    private final Impatience reader = new Impatience();
-    private Standby.@Nullable Ready ready;
-    private @Nullable Deliveries deliveries;
-    private ClusterImage rulesOf;
-    private ShareRules rules;
+    private final ShareRetryBackoff backoff = new ShareRetryBackoff();
+    private final NonBlockingReader reader = new NonBlockingReader();
+    private StandbySharePartition.@Nullable StandbyState standbyState;
+    private @Nullable ActiveSharePartition active;
+    private ClusterImage rulesImage;
+    private ShareGroupConfig rules;
     private Shard.@Nullable Timer timer;
     private long timerMs;
     private boolean ended;
@@ -64,26 +64,26 @@ final class SharePartition implements StateWriter.Listener {
     private boolean overLimit;
 
     /**
-     * @param ready what this broker has of it from when it followed, if anything
-     * @param gone told when it has ended
+     * @param standbyState what this broker has of it from when it followed, if anything
+     * @param onClose told when it has ended
      */
-    SharePartition(QueueTools tools, ShareKey key, PartitionAccess led, Standby.@Nullable Ready ready, Runnable gone) {
-        this.ready = ready;
+    SharePartition(SharePartitionContext tools, SharePartitionKey key, PartitionAccess led, StandbySharePartition.@Nullable StandbyState standbyState, Runnable onClose) {
+        this.standbyState = standbyState;
         this.tools = tools;
         this.key = key;
         this.partition = led.key();
         this.topic = led.topic();
         this.leaderEpoch = led.replica().leaderEpoch();
-        this.gone = gone;
-        this.rulesOf = tools.metadata().current();
-        this.rules = tools.settings().of(rulesOf, key.groupId());
-        tools.figures().partitions.incrementAndGet();
+        this.onClose = onClose;
+        this.rulesImage = tools.metadata().current();
+        this.rules = tools.settings().of(rulesImage, key.groupId());
+        tools.stats().partitions.incrementAndGet();
         tools.shard().execute(this::load);
     }
 
     private void load() {
         if (check()) {
-            tools.states().read(key, leaderEpoch, Standby.Ready.markOf(ready), this::loaded);
+            tools.states().read(key, leaderEpoch, StandbySharePartition.StandbyState.versionOf(standbyState), this::loaded);
         }
     }
 
@@ -95,13 +95,13 @@ final class SharePartition implements StateWriter.Listener {
         if (overLimit && !waiting.isEmpty()) {
             waiting.removeFirst().wake(partition);
         }
-        ShareState kept = outcome.state();
-        if (ready != null && outcome.error() == ErrorCode.NONE) {
-            Standby.@Nullable Ready current =
-                    ready.after(kept, outcome.mark(), tools.now().wallMs());
-            ready = null;
-            if (current != null && current.ledger().canLead()) {
-                begin(kept, current.ledger());
+        ShareState stored = outcome.state();
+        if (standbyState != null && outcome.error() == ErrorCode.NONE) {
+            StandbySharePartition.@Nullable StandbyState current =
+                    standbyState.after(stored, outcome.version(), tools.now().wallMs());
+            standbyState = null;
+            if (current != null && current.inFlight().canLead()) {
+                activate(stored, current.inFlight());
                 LOG.info(
                         "The share group {} goes on in {}-{} with what this broker kept ready as a follower.",
                         key.groupId(),
@@ -116,25 +116,25 @@ final class SharePartition implements StateWriter.Listener {
         try {
             start = outcome.error() != ErrorCode.NONE
                     ? OptionalLong.empty()
-                    : kept.startOffset() == ShareState.UNBEGUN ? chooseStart() : OptionalLong.of(kept.startOffset());
-        } catch (ColdRead cold) {
-            tools.replicas().bring(cold, () -> loaded(outcome));
+                    : stored.startOffset() == ShareState.UNINITIALIZED ? chooseStart() : OptionalLong.of(stored.startOffset());
+        } catch (PageCacheMissException miss) {
+            tools.replicas().prefetch(miss, () -> loaded(outcome));
             return;
         }
         if (start.isEmpty()) {
-            Shard.Timer _ = tools.after(pauses.nextMs(), this::load);
+            Shard.Timer _ = tools.after(backoff.nextMs(), this::load);
             return;
         }
-        begin(kept, new Ledger(kept, start.getAsLong()));
+        activate(stored, new InFlightRecords(stored, start.getAsLong()));
     }
 
-    private void begin(ShareState kept, Ledger ledger) {
-        deliveries = new Deliveries(tools, key, topic, kept, ledger, this);
+    private void activate(ShareState stored, InFlightRecords inFlight) {
+        active = new ActiveSharePartition(tools, key, topic, stored, inFlight, this);
         changed();
     }
 
     /** By {@code share.auto.offset.reset}; empty while it cannot be told. */
-    private OptionalLong chooseStart() throws ColdRead {
+    private OptionalLong chooseStart() throws PageCacheMissException {
         @Nullable PartitionAccess led = tools.replicas().access(partition);
         if (led == null || !led.replica().watermarkIsCurrent()) {
             return OptionalLong.empty();
@@ -147,7 +147,7 @@ final class SharePartition implements StateWriter.Listener {
         }
         try {
             long sinceMs = Math.max(0, tools.shard().wallClockMs() - ago.toMillis());
-            return OptionalLong.of(reader.look(() -> led.log().firstAtOrAfter(sinceMs))
+            return OptionalLong.of(reader.tryRead(() -> led.log().firstAtOrAfter(sinceMs))
                     .map(found -> Math.min(end, found.offset()))
                     .orElse(end));
         } catch (LogException e) {
@@ -162,14 +162,14 @@ final class SharePartition implements StateWriter.Listener {
             return false;
         }
         @Nullable PartitionAccess led = tools.replicas().access(partition);
-        boolean needed = !takers.isEmpty() || (deliveries != null && !deliveries.isAtRest());
-        if (!needed || led == null || led.replica().leaderGate(leaderEpoch) != ErrorCode.NONE) {
+        boolean needed = !members.isEmpty() || (active != null && !active.isIdle());
+        if (!needed || led == null || led.replica().checkLeader(leaderEpoch) != ErrorCode.NONE) {
             end(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             return false;
         }
         ClusterImage image = tools.metadata().current();
-        if (image != rulesOf) {
-            rulesOf = image;
+        if (image != rulesImage) {
+            rulesImage = image;
             rules = tools.settings().of(image, key.groupId());
         }
         return true;
@@ -181,36 +181,36 @@ final class SharePartition implements StateWriter.Listener {
     }
 
     /** Where there is nothing for it, the taker is woken when there may be. */
-    Taken take(Taker taker, Want want) {
-        join(taker);
-        measuring.remove(taker);
+    AcquisitionResult acquire(AcquiringMember acquirer, AcquireLimits limits) {
+        join(acquirer);
+        measuring.remove(acquirer);
         if (overLimit) {
             overLimit = false;
-            return Taken.failed(ErrorCode.POLICY_VIOLATION);
+            return AcquisitionResult.failed(ErrorCode.POLICY_VIOLATION);
         }
-        Taken taken = deliveries == null ? Taken.NOTHING : deliveries.take(taker.member(), want, rules);
-        if (taken.error() == ErrorCode.NONE && taken.acquired().isEmpty()) {
-            waiting.add(taker);
+        AcquisitionResult result = active == null ? AcquisitionResult.EMPTY : active.acquire(acquirer.member(), limits, rules);
+        if (result.error() == ErrorCode.NONE && result.acquired().isEmpty()) {
+            waiting.add(acquirer);
         }
         changed();
-        return taken;
+        return result;
     }
 
     /** How much a fetch could acquire, counted up to about {@code minBytes}. The taker is woken when that changes. */
-    int availableBytes(Taker taker, int minBytes) {
-        join(taker);
+    int availableBytes(AcquiringMember acquirer, int minBytes) {
+        join(acquirer);
         changed();
         if (ended || overLimit) {
             return MinBytesWait.ENOUGH;
         }
-        measuring.add(taker);
-        int bytes = deliveries == null ? 0 : deliveries.availableBytes(minBytes, rules);
+        measuring.add(acquirer);
+        int bytes = active == null ? 0 : active.availableBytes(minBytes, rules);
         wakeMeasuring();
         return bytes;
     }
 
     private void wakeMeasuring() {
-        long records = deliveries == null ? 0 : deliveries.deliverableRecords(rules);
+        long records = active == null ? 0 : active.deliverableRecords(rules);
         if (records != measuredRecords) {
             measuredRecords = records;
             measuring.forEach(taker -> taker.wake(partition));
@@ -218,35 +218,35 @@ final class SharePartition implements StateWriter.Listener {
         }
     }
 
-    private void join(Taker taker) {
-        if (takers.add(taker) && deliveries != null) {
+    private void join(AcquiringMember acquirer) {
+        if (members.add(acquirer) && active != null) {
             // An operator may have moved the group since its last members were here.
-            deliveries.confirm();
+            active.confirm();
         }
     }
 
-    void acknowledge(String member, List<Span<Acknowledgement.Type>> said, Consumer<ErrorCode> then) {
-        if (deliveries == null) {
+    void acknowledge(String member, List<OffsetSpan<Acknowledgement.Type>> acknowledgements, Consumer<ErrorCode> then) {
+        if (active == null) {
             then.accept(ErrorCode.INVALID_RECORD_STATE);
         } else {
-            deliveries.acknowledge(member, said, rules, then);
+            active.acknowledge(member, acknowledgements, rules, then);
             changed();
         }
     }
 
-    void damaged(String member, Taken taken, long offset) {
-        if (deliveries != null) {
-            deliveries.damaged(member, taken, offset);
+    void onCorruptBatch(String member, AcquisitionResult result, long offset) {
+        if (active != null) {
+            active.onCorruptBatch(member, result, offset);
         }
     }
 
     /** @param release whether the member's records are for others from now on */
-    void leave(Taker taker, boolean release) {
-        takers.remove(taker);
-        waiting.remove(taker);
-        measuring.remove(taker);
-        if (release && deliveries != null) {
-            deliveries.release(taker.member(), rules);
+    void leave(AcquiringMember acquirer, boolean release) {
+        members.remove(acquirer);
+        waiting.remove(acquirer);
+        measuring.remove(acquirer);
+        if (release && active != null) {
+            active.release(acquirer.member(), rules);
         }
         changed();
     }
@@ -254,16 +254,16 @@ final class SharePartition implements StateWriter.Listener {
     /** After anything has happened: does what follows from it, and wakes who has waited longest if there is work. */
     @Override
     public void changed() {
-        if (!check() || deliveries == null) {
+        if (!check() || active == null) {
             return;
         }
-        Deliveries loaded = deliveries;
-        long quietMs = loaded.go(rules, !takers.isEmpty());
+        ActiveSharePartition loaded = active;
+        long idleMs = loaded.poll(rules, !members.isEmpty());
         if (ended) {
             return;
         }
-        if (quietMs != Long.MAX_VALUE) {
-            lookAgainIn(Math.clamp(quietMs, 1, QUIET_MS_MAX));
+        if (idleMs != Long.MAX_VALUE) {
+            scheduleIn(Math.clamp(idleMs, 1, TIMER_MS_MAX));
         }
         if (!measuring.isEmpty()) {
             wakeMeasuring();
@@ -273,7 +273,7 @@ final class SharePartition implements StateWriter.Listener {
         }
     }
 
-    private void lookAgainIn(long ms) {
+    private void scheduleIn(long ms) {
         long atMs = tools.now().monotonicMs() + ms;
         if (timer != null && timerMs <= atMs) {
             return;
@@ -289,20 +289,20 @@ final class SharePartition implements StateWriter.Listener {
     }
 
     @Override
-    public void refused(ErrorCode why) {
-        end(why == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ? why : ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    public void onRejected(ErrorCode error) {
+        end(error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ? error : ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     /** All locks end with it. Who waited comes again, and finds another one or is sent elsewhere. */
-    private void end(ErrorCode why) {
+    private void end(ErrorCode error) {
         ended = true;
-        gone.run();
-        tools.figures().partitions.decrementAndGet();
+        onClose.run();
+        tools.stats().partitions.decrementAndGet();
         if (timer != null) {
             timer.cancel();
         }
-        if (deliveries != null) {
-            deliveries.end(why);
+        if (active != null) {
+            active.close(error);
         }
         waiting.forEach(taker -> taker.wake(partition));
         measuring.forEach(taker -> taker.wake(partition));

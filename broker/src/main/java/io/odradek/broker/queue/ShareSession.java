@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * What one member of a share group fetches from this broker. A request looks only at the partitions that had records
  * the last time or have woken the session since. Confined to its shard.
  */
-final class ShareSession implements SessionCall.Session {
-    private final QueueTools tools;
-    private final QueueShards queues;
+final class ShareSession implements DelayedShareFetch.Session {
+    private final SharePartitionContext tools;
+    private final SharePartitionRouter queues;
     private final String group;
     private final String member;
 
@@ -35,9 +35,9 @@ final class ShareSession implements SessionCall.Session {
     private int nextEpoch;
     private long usedMs;
     private BooleanSupplier connected = () -> true;
-    private @Nullable SessionCall latest;
+    private @Nullable DelayedShareFetch latest;
 
-    ShareSession(QueueTools tools, QueueShards queues, String group, String member) {
+    ShareSession(SharePartitionContext tools, SharePartitionRouter queues, String group, String member) {
         this.tools = tools;
         this.queues = queues;
         this.group = group;
@@ -53,18 +53,18 @@ final class ShareSession implements SessionCall.Session {
     }
 
     /** Whether its connection is gone, or it has not been used since {@code sinceMs}. */
-    boolean isDeserted(long sinceMs) {
+    boolean isAbandoned(long sinceMs) {
         return !connected.getAsBoolean() || (latest == null && usedMs < sinceMs);
     }
 
     @SuppressWarnings("ReferenceEquality") // A call is one object.
-    void serve(ShareCall call, Consumer<ShareAnswer> done) {
-        hurry();
+    void serve(ShareCall call, Consumer<ShareCallResult> done) {
+        completePending();
         nextEpoch = call.epoch() == Integer.MAX_VALUE ? 1 : call.epoch() + 1;
         connected = call.connected();
         if (call.epoch() == ShareCall.OPEN) {
             // The member begins anew, and keeps its locks.
-            List.copyOf(fetched.keySet()).forEach(this::forget);
+            List.copyOf(fetched.keySet()).forEach(this::removePartition);
         }
         for (PartitionKey partition : call.added()) {
             if (fetched.putIfAbsent(partition, ErrorCode.NONE) == null) {
@@ -73,36 +73,36 @@ final class ShareSession implements SessionCall.Session {
                 ready.add(partition);
             }
         }
-        call.forgotten().forEach(this::forget);
-        SessionCall[] self = new SessionCall[1];
-        self[0] = new SessionCall(tools, queues, this, call, answer -> {
+        call.forgotten().forEach(this::removePartition);
+        DelayedShareFetch[] self = new DelayedShareFetch[1];
+        self[0] = new DelayedShareFetch(tools, queues, this, call, response -> {
             usedMs = tools.now().monotonicMs();
             if (latest == self[0]) {
                 latest = null;
             }
-            done.accept(call.fetches() ? withUnreported(answer) : answer);
+            done.accept(call.fetches() ? withUnreported(response) : response);
         });
         latest = self[0];
         self[0].begin();
     }
 
-    private ShareAnswer withUnreported(ShareAnswer answer) {
+    private ShareCallResult withUnreported(ShareCallResult response) {
         if (unreported.isEmpty()) {
-            return answer;
+            return response;
         }
-        Map<PartitionKey, Taken> taken = new LinkedHashMap<>(answer.taken());
-        unreported.forEach(partition -> taken.putIfAbsent(partition, Taken.NOTHING));
+        Map<PartitionKey, AcquisitionResult> acquired = new LinkedHashMap<>(response.acquired());
+        unreported.forEach(partition -> acquired.putIfAbsent(partition, AcquisitionResult.EMPTY));
         unreported.clear();
-        return new ShareAnswer(answer.error(), answer.message(), answer.acknowledged(), taken);
+        return new ShareCallResult(response.error(), response.message(), response.acknowledged(), acquired);
     }
 
-    private void hurry() {
+    private void completePending() {
         if (latest != null) {
-            latest.hurry();
+            latest.forceComplete();
         }
     }
 
-    private void forget(PartitionKey partition) {
+    private void removePartition(PartitionKey partition) {
         if (fetched.remove(partition) != null) {
             ready.remove(partition);
             unreported.remove(partition);
@@ -114,7 +114,7 @@ final class ShareSession implements SessionCall.Session {
     void close() {
         fetched.clear();
         ready.clear();
-        hurry();
+        completePending();
         known.forEach(partition -> leave(partition, true));
     }
 
@@ -132,7 +132,7 @@ final class ShareSession implements SessionCall.Session {
         tools.shard().execute(() -> {
             ready(partition);
             if (!fetched.containsKey(partition) || latest == null || !latest.wake()) {
-                queues.on(partition, part -> part.passOn(group, partition));
+                queues.on(partition, part -> part.wakeNext(group, partition));
             }
         });
     }
@@ -152,7 +152,7 @@ final class ShareSession implements SessionCall.Session {
     }
 
     @Override
-    public boolean isNews(PartitionKey partition, ErrorCode error) {
+    public boolean isNewError(PartitionKey partition, ErrorCode error) {
         @Nullable ErrorCode before = fetched.replace(partition, error);
         if (before == null) {
             // It was forgotten, or the session closed, while this was on its way there.

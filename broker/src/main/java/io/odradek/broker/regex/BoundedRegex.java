@@ -12,10 +12,10 @@ public final class BoundedRegex {
      * @throws IllegalArgumentException saying what is wrong, beginning with the expression
      */
     public static Pattern compile(String regex) {
-        if (!RegexSize.isModest(regex)) {
+        if (!RegexCostEstimator.isWithinLimits(regex)) {
             throw new IllegalArgumentException(
                     "'%s' is too large: use * or + in place of counted repeats, and fewer choices"
-                            .formatted(ConfigKey.shown(regex)));
+                            .formatted(ConfigKey.displayValue(regex)));
         }
         try {
             return Pattern.compile(regex);

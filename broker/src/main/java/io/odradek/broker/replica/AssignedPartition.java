@@ -11,11 +11,11 @@ final class AssignedPartition {
     final String topic;
 
     /** This broker never had it before. */
-    boolean fresh;
+    boolean isNew;
 
-    final Integrity integrity = new Integrity();
+    final IntegrityState integrityState = new IntegrityState();
 
-    LogStore.@Nullable Opening opening;
+    LogStore.@Nullable OpenRequest openRequest;
     PartitionImage image;
     TopicSettings settings;
 
@@ -27,20 +27,20 @@ final class AssignedPartition {
     boolean failed;
 
     /** Its log gives way to a new one as soon as nothing counts on it. */
-    boolean damaged;
+    boolean corrupt;
 
     /** Set once the metadata gives it to this broker no more. */
-    LogStore.@Nullable Leaving gone;
+    LogStore.@Nullable Removal removal;
 
-    AssignedPartition(String topic, PartitionImage image, TopicSettings settings, boolean fresh) {
+    AssignedPartition(String topic, PartitionImage image, TopicSettings settings, boolean isNew) {
         this.topic = topic;
         this.image = image;
         this.settings = settings;
-        this.fresh = fresh;
+        this.isNew = isNew;
     }
 
     /** What is known about damage to this replica. */
-    static final class Integrity {
+    static final class IntegrityState {
         /** The log failed to open, or to be read. */
         boolean unreadable;
 
@@ -51,11 +51,11 @@ final class AssignedPartition {
         int activeEpoch = -1;
 
         /** Damage was found after the controller last chose this log; being in the ISR then proves nothing. */
-        boolean foundInUse;
+        boolean corruptedInUse;
 
         int refusedEpoch = -1;
         boolean rebuilt;
-        boolean counted;
+        boolean countedAsDamaged;
 
         @Nullable
         ReplicaReport reported;

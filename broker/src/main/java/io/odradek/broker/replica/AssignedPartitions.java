@@ -1,16 +1,16 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.replica.follow.Fetchers;
+import io.odradek.broker.replica.follow.ReplicaFetcherManager;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
-import io.odradek.broker.replica.partition.ShardDisk;
-import io.odradek.broker.replica.partition.ShardTools;
-import io.odradek.broker.replica.partition.Upkeep;
-import io.odradek.broker.replica.repair.Repairs;
+import io.odradek.broker.replica.partition.ShardIoScheduler;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.partition.ShardMaintenance;
+import io.odradek.broker.replica.repair.SegmentRepairer;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
-import io.odradek.broker.replica.store.OpenedLog;
+import io.odradek.broker.replica.store.LogOpenResult;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogException;
@@ -36,30 +36,30 @@ import org.slf4j.LoggerFactory;
 final class AssignedPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(AssignedPartitions.class);
 
-    private final ShardTools shard;
-    private final Upkeep upkeep;
-    private final HostedPartition.Shared shared;
+    private final ShardContext context;
+    private final ShardMaintenance maintenance;
+    private final HostedPartition.SharedServices shared;
     private final LogStore store;
     private final Shard control;
-    private final Fetchers fetchers;
-    private final Repairs repairs;
-    private final ReplicaIntegrity integrity;
+    private final ReplicaFetcherManager fetchers;
+    private final SegmentRepairer repairs;
+    private final ReplicaIntegrityMonitor integrity;
     private final Map<PartitionKey, AssignedPartition> partitions = new HashMap<>();
     private final Set<LogDirectory> failedDirectories = new HashSet<>();
     private boolean closed;
 
     AssignedPartitions(
-            ShardTools shard,
-            Upkeep upkeep,
-            HostedPartition.Shared shared,
+            ShardContext context,
+            ShardMaintenance maintenance,
+            HostedPartition.SharedServices shared,
             LogStore store,
             Shard control,
-            Fetchers fetchers,
-            Repairs repairs,
-            ReplicaIntegrity integrity) {
+            ReplicaFetcherManager fetchers,
+            SegmentRepairer repairs,
+            ReplicaIntegrityMonitor integrity) {
         this.integrity = integrity;
-        this.shard = shard;
-        this.upkeep = upkeep;
+        this.context = context;
+        this.maintenance = maintenance;
         this.shared = shared;
         this.store = store;
         this.control = control;
@@ -115,63 +115,63 @@ final class AssignedPartitions {
 
     private void apply(PartitionUpdate update) {
         @Nullable AssignedPartition assigned = partitions.get(update.key());
-        PartitionImage at = update.image();
+        PartitionImage image = update.image();
         TopicSettings topicSettings = update.settings();
-        LogStore.@Nullable Leaving leaving = update.leaving();
-        if (leaving != null) {
+        LogStore.@Nullable Removal removal = update.removal();
+        if (removal != null) {
             if (assigned != null) {
-                leave(update.key(), assigned, leaving);
+                remove(update.key(), assigned, removal);
             } else {
-                control.execute(() -> store.release(leaving));
+                control.execute(() -> store.release(removal));
             }
             return;
         }
-        if (at == null || topicSettings == null) {
+        if (image == null || topicSettings == null) {
             throw new IllegalArgumentException("neither here nor leaving: " + update);
         }
         if (assigned == null) {
-            AssignedPartition added = new AssignedPartition(update.topic(), at, topicSettings, update.fresh());
+            AssignedPartition added = new AssignedPartition(update.topic(), image, topicSettings, update.isNew());
             partitions.put(update.key(), added);
             open(update.key(), added);
             return;
         }
-        assigned.image = at;
+        assigned.image = image;
         if (!assigned.settings.equals(topicSettings)) {
             assigned.settings = topicSettings;
             if (assigned.hosted != null) {
                 assigned.hosted.log().reconfigure(topicSettings.log());
-                upkeep.compaction().configured(assigned.hosted.compaction(), topicSettings.compaction());
-                assigned.hosted.throttle(topicSettings.leaderThrottled(), topicSettings.followerThrottled());
-                assigned.hosted.delay(topicSettings.deliveryDelayMs());
-                assigned.hosted.flushEvery(topicSettings.flushMessages(), topicSettings.flushMs());
+                maintenance.compaction().configured(assigned.hosted.compaction(), topicSettings.compaction());
+                assigned.hosted.setThrottled(topicSettings.leaderThrottled(), topicSettings.followerThrottled());
+                assigned.hosted.setDeliveryDelay(topicSettings.deliveryDelayMs());
+                assigned.hosted.setFlushIntervals(topicSettings.flushMessages(), topicSettings.flushMs());
             }
         }
         if (assigned.hosted != null) {
-            assume(assigned, assigned.hosted);
+            applyAssignment(assigned, assigned.hosted);
             fetchers.throttleChanged(assigned.hosted);
         }
-        review(update.key(), assigned);
+        rebuildOrReport(update.key(), assigned);
     }
 
     /** Replaces a corrupt log as soon as that is safe, and keeps the controller informed until then. */
-    private void review(PartitionKey key, AssignedPartition assigned) {
+    private void rebuildOrReport(PartitionKey key, AssignedPartition assigned) {
         if (!closed && integrity.mayRebuild(assigned)) {
-            integrity.rebuilding(key, assigned);
-            assigned.damaged = false;
+            integrity.onRebuild(key, assigned);
+            assigned.corrupt = false;
             assigned.failed = false;
-            assigned.fresh = false;
+            assigned.isNew = false;
             @Nullable HostedPartition hosted = assigned.hosted;
             if (hosted == null) {
-                open(key, assigned, store::openAnew);
+                open(key, assigned, store::quarantineAndOpen);
             } else {
-                close(hosted, suspend(hosted, store::openAnew));
+                close(hosted, suspend(hosted, store::quarantineAndOpen));
             }
         }
         integrity.report(key, assigned);
     }
 
-    private void assume(AssignedPartition assigned, HostedPartition hosted) {
-        boolean fetches = integrity.assume(assigned, hosted);
+    private void applyAssignment(AssignedPartition assigned, HostedPartition hosted) {
+        boolean fetches = integrity.onAssignment(assigned, hosted);
         hosted.apply(assigned.image, assigned.settings.minInsyncReplicas());
         if (fetches) {
             fetchers.assign(hosted);
@@ -184,28 +184,28 @@ final class AssignedPartitions {
         open(key, assigned, store::open);
     }
 
-    private void open(PartitionKey key, AssignedPartition assigned, LogStore.Way way) {
+    private void open(PartitionKey key, AssignedPartition assigned, LogStore.LogOpener opener) {
         TopicSettings topicSettings = assigned.settings;
-        LogStore.Opening opening =
-                new LogStore.Opening(assigned.image.directory(shard.rules().brokerId()), assigned.fresh);
-        assigned.opening = opening;
-        control.execute(() -> way.open(
+        LogStore.OpenRequest openRequest =
+                new LogStore.OpenRequest(assigned.image.directory(context.rules().brokerId()), assigned.isNew);
+        assigned.openRequest = openRequest;
+        control.execute(() -> opener.open(
                 key,
                 assigned.topic,
                 topicSettings.log(),
-                opening,
-                result -> shard.loop().execute(() -> opened(key, assigned, result))));
+                openRequest,
+                result -> context.loop().execute(() -> onLogOpened(key, assigned, result))));
     }
 
-    private void opened(PartitionKey key, AssignedPartition assigned, OpenedLog result) {
+    private void onLogOpened(PartitionKey key, AssignedPartition assigned, LogOpenResult result) {
         switch (result) {
-            case OpenedLog.Failed(LogException cause, long watermark) -> {
+            case LogOpenResult.Failed(LogException cause, long watermark) -> {
                 assigned.failed = true;
-                if (isDeleted(assigned)) {
+                if (deleteIfRemoved(assigned)) {
                     return;
                 }
                 if (cause.isTransient()) {
-                    openLater(key, assigned, cause);
+                    retryOpen(key, assigned, cause);
                     return;
                 }
                 LOG.error(
@@ -213,13 +213,13 @@ final class AssignedPartitions {
                         assigned.topic,
                         key.partition(),
                         cause.getMessage());
-                assigned.damaged = cause.category() == LogException.Category.CORRUPT;
-                integrity.failedToOpen(assigned, watermark);
-                review(key, assigned);
+                assigned.corrupt = cause.category() == LogException.Category.CORRUPT;
+                integrity.onOpenFailed(assigned, watermark);
+                rebuildOrReport(key, assigned);
             }
-            case OpenedLog.Offline() -> {
+            case LogOpenResult.Offline() -> {
                 assigned.failed = true;
-                if (isDeleted(assigned)) {
+                if (deleteIfRemoved(assigned)) {
                     return;
                 }
                 LOG.warn(
@@ -227,83 +227,83 @@ final class AssignedPartitions {
                         assigned.topic,
                         key.partition());
             }
-            case OpenedLog.Ready(PartitionLog opened, long watermark) -> {
+            case LogOpenResult.Ready(PartitionLog opened, long watermark) -> {
                 HostedPartition hosted = new HostedPartition(
-                        shard,
-                        upkeep,
+                        context,
+                        maintenance,
                         shared,
                         key,
                         assigned.topic,
                         opened,
-                        integrity.opened(key, assigned, opened, watermark));
-                if (assigned.gone != null || closed) {
-                    retire(hosted, assigned.gone);
+                        integrity.onOpened(key, assigned, opened, watermark));
+                if (assigned.removal != null || closed) {
+                    closeAndMaybeDelete(hosted, assigned.removal);
                     return;
                 }
                 if (isFailed(hosted)) {
                     assigned.failed = true;
-                    retire(hosted, null);
+                    closeAndMaybeDelete(hosted, null);
                     return;
                 }
                 assigned.hosted = hosted;
-                upkeep.files().opened(hosted);
+                maintenance.files().opened(hosted);
                 opened.reconfigure(assigned.settings.log());
-                upkeep.compaction().configured(hosted.compaction(), assigned.settings.compaction());
-                hosted.throttle(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
-                hosted.delay(assigned.settings.deliveryDelayMs());
-                hosted.flushEvery(assigned.settings.flushMessages(), assigned.settings.flushMs());
-                assume(assigned, hosted);
-                upkeep.checkpoints().queue(hosted);
-                review(key, assigned);
+                maintenance.compaction().configured(hosted.compaction(), assigned.settings.compaction());
+                hosted.setThrottled(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
+                hosted.setDeliveryDelay(assigned.settings.deliveryDelayMs());
+                hosted.setFlushIntervals(assigned.settings.flushMessages(), assigned.settings.flushMs());
+                applyAssignment(assigned, hosted);
+                maintenance.checkpoints().queue(hosted);
+                rebuildOrReport(key, assigned);
             }
         }
     }
 
-    private void openLater(PartitionKey key, AssignedPartition assigned, LogException cause) {
+    private void retryOpen(PartitionKey key, AssignedPartition assigned, LogException cause) {
         LOG.warn(
                 "Partition {}-{} is not open yet, which is tried again: {}",
                 assigned.topic,
                 key.partition(),
                 cause.getMessage());
-        Shard.Timer _ = shard.loop()
+        Shard.Timer _ = context.loop()
                 .schedule(
                         () -> {
-                            if (assigned.gone == null && !closed) {
+                            if (assigned.removal == null && !closed) {
                                 assigned.failed = false;
                                 open(key, assigned);
                             }
                         },
-                        ShardDisk.AGAIN_NANOS);
+                        ShardIoScheduler.RETRY_NANOS);
     }
 
     /** Deletes it if it has to go. */
-    private boolean isDeleted(AssignedPartition assigned) {
-        LogStore.@Nullable Leaving gone = assigned.gone;
-        if (gone != null) {
-            control.execute(() -> store.delete(gone));
+    private boolean deleteIfRemoved(AssignedPartition assigned) {
+        LogStore.@Nullable Removal removal = assigned.removal;
+        if (removal != null) {
+            control.execute(() -> store.delete(removal));
         }
-        return gone != null;
+        return removal != null;
     }
 
-    private void leave(PartitionKey key, AssignedPartition assigned, LogStore.Leaving leaving) {
+    private void remove(PartitionKey key, AssignedPartition assigned, LogStore.Removal removal) {
         partitions.remove(key);
         repairs.forget(key);
-        assigned.gone = leaving;
+        assigned.removal = removal;
         integrity.report(key, assigned);
         if (assigned.hosted != null) {
-            dismiss(assigned.hosted);
-            retire(assigned.hosted, leaving);
+            unregister(assigned.hosted);
+            closeAndMaybeDelete(assigned.hosted, removal);
         } else if (assigned.failed) {
-            control.execute(() -> store.delete(leaving));
+            control.execute(() -> store.delete(removal));
         } else {
-            LogStore.Opening opening = Objects.requireNonNull(assigned.opening);
-            control.execute(() -> store.abandon(leaving, opening));
+            LogStore.OpenRequest openRequest = Objects.requireNonNull(assigned.openRequest);
+            control.execute(() -> store.abandon(removal, openRequest));
         }
     }
 
-    private void dismiss(HostedPartition hosted) {
+    private void unregister(HostedPartition hosted) {
         fetchers.remove(hosted);
-        upkeep.forget(hosted);
+        maintenance.remove(hosted);
     }
 
     /** Every replica in it goes out of service; where they are known to be, they stay. */
@@ -315,8 +315,8 @@ final class AssignedPartitions {
                 repairs.forget(key);
                 assigned.failed = true;
                 assigned.hosted = null;
-                dismiss(hosted);
-                retire(hosted, null);
+                unregister(hosted);
+                closeAndMaybeDelete(hosted, null);
                 integrity.report(key, assigned);
             }
         });
@@ -327,35 +327,35 @@ final class AssignedPartitions {
     }
 
     /**
-     * @param gone null: its log stays
+     * @param removal null: its log stays
      */
-    private void retire(HostedPartition hosted, LogStore.@Nullable Leaving gone) {
+    private void closeAndMaybeDelete(HostedPartition hosted, LogStore.@Nullable Removal removal) {
         close(hosted, () -> {
-            if (gone != null) {
-                control.execute(() -> store.delete(gone));
+            if (removal != null) {
+                control.execute(() -> store.delete(removal));
             }
         });
     }
 
-    private static void close(HostedPartition hosted, Runnable then) {
+    private static void close(HostedPartition hosted, Runnable callback) {
         hosted.close(() -> {
             try {
                 hosted.log().close(false);
             } catch (LogException e) {
                 LOG.warn("Closing {} failed.", hosted.log(), e);
             }
-            then.run();
+            callback.run();
         });
     }
 
     // ------------------------------------------------------------------ for a while
 
     /** Whether the successor of a replica would know all it knows. */
-    boolean mayStop(HostedPartition partition) {
+    boolean canSuspend(HostedPartition partition) {
         @Nullable AssignedPartition assigned = partitions.get(partition.key());
         return assigned != null
                 && partition.log().integrity().condition() == LogCondition.COMPLETE
-                && partition.replica().isSettled()
+                && partition.replica().hasNoPendingProposal()
                 && partition.replica().partitionEpoch() == assigned.image.partitionEpoch();
     }
 
@@ -368,15 +368,15 @@ final class AssignedPartitions {
         return suspend(hosted, store::open);
     }
 
-    private Runnable suspend(HostedPartition hosted, LogStore.Way way) {
+    private Runnable suspend(HostedPartition hosted, LogStore.LogOpener opener) {
         PartitionKey key = hosted.key();
         AssignedPartition assigned = Objects.requireNonNull(partitions.get(key));
         assigned.hosted = null;
         repairs.forget(key);
-        dismiss(hosted);
+        unregister(hosted);
         return () -> {
-            if (!isDeleted(assigned) && !closed) {
-                open(key, assigned, way);
+            if (!deleteIfRemoved(assigned) && !closed) {
+                open(key, assigned, opener);
             }
         };
     }

@@ -1,7 +1,7 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.partition.CleanerSettings;
-import io.odradek.broker.replica.partition.ShardCleaning;
+import io.odradek.broker.replica.partition.ShardCompactionCandidates;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,38 +15,38 @@ import org.jspecify.annotations.Nullable;
  * Confined to the control shard.
  */
 final class LogCleaner {
-    private record Chosen(int shard, ShardCleaning.Candidate candidate) {}
+    private record QueuedCandidate(int shard, ShardCompactionCandidates.Candidate candidate) {}
 
     private final PartitionShards shards;
-    private final List<ShardCleaning> parts;
+    private final List<ShardCompactionCandidates> shardCleaners;
     private final Shard control;
     private final BooleanSupplier closed;
-    private final PriorityQueue<Chosen> waiting =
-            new PriorityQueue<>(Comparator.comparingDouble((Chosen c) -> -c.candidate.dirtyRatio()));
+    private final PriorityQueue<QueuedCandidate> waiting =
+            new PriorityQueue<>(Comparator.comparingDouble((QueuedCandidate c) -> -c.candidate.dirtyRatio()));
     private CleanerSettings settings;
     private int running;
-    private int asked;
-    private volatile long choseAt;
-    private volatile double dirtiest;
-    private volatile long lastNanos;
+    private int pendingScans;
+    private volatile long lastRunNanos;
+    private volatile double maxDirtyRatio;
+    private volatile long lastCleanNanos;
 
     LogCleaner(
             CleanerSettings settings,
             PartitionShards shards,
-            List<ShardCleaning> parts,
+            List<ShardCompactionCandidates> shardCleaners,
             Shard control,
             BooleanSupplier closed) {
         this.settings = settings;
         this.shards = shards;
-        this.parts = parts;
+        this.shardCleaners = shardCleaners;
         this.control = control;
         this.closed = closed;
-        this.choseAt = control.nanoTime();
+        this.lastRunNanos = control.nanoTime();
     }
 
     /** From any thread. */
-    CleanerFigures figures() {
-        return new CleanerFigures(Math.max(0, control.nanoTime() - choseAt), dirtiest, lastNanos);
+    LogCleanerStats stats() {
+        return new LogCleanerStats(Math.max(0, control.nanoTime() - lastRunNanos), maxDirtyRatio, lastCleanNanos);
     }
 
     /** From the next partition on. */
@@ -54,54 +54,54 @@ final class LogCleaner {
         settings = changed;
     }
 
-    /** The pause between two calls of {@link #look}. */
+    /** The pause between two calls of {@link #scan}. */
     long backoffNanos() {
         return settings.backoffNanos();
     }
 
     /** Asks every shard what is worth compacting, unless enough is under way. */
-    void look() {
-        if (running >= settings.threads() || asked > 0) {
+    void scan() {
+        if (running >= settings.threads() || pendingScans > 0) {
             return;
         }
         waiting.clear();
-        asked = parts.size();
-        for (int i = 0; i < parts.size(); i++) {
+        pendingScans = shardCleaners.size();
+        for (int i = 0; i < shardCleaners.size(); i++) {
             int index = i;
-            ShardCleaning part = parts.get(i);
+            ShardCompactionCandidates shardCleaner = shardCleaners.get(i);
             shards.shard(i).execute(() -> {
-                List<ShardCleaning.Candidate> found = new ArrayList<>(part.candidates());
-                control.execute(() -> found(index, found));
+                List<ShardCompactionCandidates.Candidate> found = new ArrayList<>(shardCleaner.candidates());
+                control.execute(() -> onCandidates(index, found));
             });
         }
     }
 
-    private void found(int shard, List<ShardCleaning.Candidate> candidates) {
-        candidates.forEach(candidate -> waiting.add(new Chosen(shard, candidate)));
-        if (--asked == 0) {
-            dirtiest = waiting.isEmpty() ? 0 : waiting.element().candidate.dirtyRatio();
+    private void onCandidates(int shard, List<ShardCompactionCandidates.Candidate> candidates) {
+        candidates.forEach(candidate -> waiting.add(new QueuedCandidate(shard, candidate)));
+        if (--pendingScans == 0) {
+            maxDirtyRatio = waiting.isEmpty() ? 0 : waiting.element().candidate.dirtyRatio();
             startMore();
         }
     }
 
     private void startMore() {
         long now = control.nanoTime();
-        choseAt = now;
+        lastRunNanos = now;
         while (running < settings.threads() && !closed.getAsBoolean()) {
-            @Nullable Chosen next = waiting.poll();
+            @Nullable QueuedCandidate next = waiting.poll();
             if (next == null) {
                 return;
             }
             running++;
-            ShardCleaning part = parts.get(next.shard);
+            ShardCompactionCandidates shardCleaner = shardCleaners.get(next.shard);
             shards.shard(next.shard)
                     .execute(() ->
-                            part.start(next.candidate.partition(), settings, () -> control.execute(() -> ended(now))));
+                            shardCleaner.start(next.candidate.partition(), settings, () -> control.execute(() -> onCleaned(now))));
         }
     }
 
-    private void ended(long begunAt) {
-        lastNanos = control.nanoTime() - begunAt;
+    private void onCleaned(long startNanos) {
+        lastCleanNanos = control.nanoTime() - startNanos;
         running--;
         startMore();
     }

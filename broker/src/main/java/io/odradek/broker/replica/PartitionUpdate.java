@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param image null when its topic is gone
  * @param settings null together with it
- * @param fresh this broker has not had it before
- * @param leaving null while it is this broker's
+ * @param isNew this broker has not had it before
+ * @param removal null while it is this broker's
  */
 record PartitionUpdate(
         PartitionKey key,
         String topic,
         @Nullable PartitionImage image,
         @Nullable TopicSettings settings,
-        boolean fresh,
-        LogStore.@Nullable Leaving leaving) {
+        boolean isNew,
+        LogStore.@Nullable Removal removal) {
 
-    PartitionUpdate leaving(LogStore.Leaving by) {
-        return new PartitionUpdate(key, topic, image, settings, fresh, by);
+    PartitionUpdate removal(LogStore.Removal by) {
+        return new PartitionUpdate(key, topic, image, settings, isNew, by);
     }
 }

@@ -2,10 +2,10 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.limit.HeapBudget;
-import io.odradek.broker.replica.follow.FetchSettings;
-import io.odradek.broker.replica.repair.Scrubbing;
+import io.odradek.broker.replica.follow.ReplicaFetchSettings;
+import io.odradek.broker.replica.repair.ScrubSettings;
 import io.odradek.broker.replica.rules.Durability;
-import io.odradek.broker.replica.rules.ReplicaRules;
+import io.odradek.broker.replica.rules.ReplicationPolicy;
 import io.odradek.controller.image.config.FlushPolicy;
 import io.odradek.controller.image.config.LimitKeys;
 import io.odradek.controller.image.config.LogKeys;
@@ -19,26 +19,26 @@ import java.util.concurrent.TimeUnit;
  *
  * @param incarnationId under which this process registers; metadata counts from when the cluster
  *     knows it
- * @param watermarkNanos how often high watermarks are written down
- * @param retentionNanos how often leaders look for records that are not to be kept any longer
- * @param firstRetentionNanos when they do so first; early, for a node that is restarted again and again must not fill its disk
+ * @param watermarkCheckpointNanos how often high watermarks are written down
+ * @param retentionCheckNanos how often leaders look for records that are not to be kept any longer
+ * @param firstRetentionCheckNanos when they do so first; early, for a node that is restarted again and again must not fill its disk
  * @param quotaWindows over how many windows the rate of throttled replication is measured
- * @param scrubbing how records are read again to find what a disk changed
+ * @param scrubSettings how records are read again to find what a disk changed
  * @param openLogsMax how many logs may keep their files open when nobody needs them
  * @param recentBytes how much of what was written last is taken to be in the page cache
  * @param producerBudget for producer state; one for all shards
  * @param heapBytes the maximum size of the Java heap
  */
 public record ReplicaSettings(
-        ReplicaRules rules,
+        ReplicationPolicy rules,
         UUID incarnationId,
-        FetchSettings fetching,
-        long watermarkNanos,
-        long retentionNanos,
-        long firstRetentionNanos,
+        ReplicaFetchSettings fetching,
+        long watermarkCheckpointNanos,
+        long retentionCheckNanos,
+        long firstRetentionCheckNanos,
         int quotaWindows,
         long quotaWindowNanos,
-        Scrubbing scrubbing,
+        ScrubSettings scrubSettings,
         int openLogsMax,
         long recentBytes,
         HeapBudget producerBudget,
@@ -49,20 +49,20 @@ public record ReplicaSettings(
     private static final int FILES_PER_LOG = 3;
 
     /** Other processes have their share of the memory, and other files of the page cache. */
-    private static final int RECENT_MEMORY_PART = 8;
+    private static final int PAGE_CACHE_DIVISOR = 8;
 
     /** What each of so many shards may do, where all of them have one limit. */
-    ReplicaSettings sharedBy(int shards) {
+    ReplicaSettings perShard(int shards) {
         return new ReplicaSettings(
                 rules,
                 incarnationId,
                 fetching,
-                watermarkNanos,
-                retentionNanos,
-                firstRetentionNanos,
+                watermarkCheckpointNanos,
+                retentionCheckNanos,
+                firstRetentionCheckNanos,
                 quotaWindows,
                 quotaWindowNanos,
-                scrubbing.among(shards),
+                scrubSettings.perShard(shards),
                 openLogsMax / shards + 1,
                 recentBytes / shards,
                 producerBudget,
@@ -77,7 +77,7 @@ public record ReplicaSettings(
      */
     public static ReplicaSettings of(
             BrokerConfig config, int brokerId, UUID incarnationId, String interBrokerListener, HostLimits limits) {
-        ReplicaRules rules = new ReplicaRules(
+        ReplicationPolicy rules = new ReplicationPolicy(
                 brokerId,
                 config.get(LogKeys.FLUSH_POLICY) == FlushPolicy.SYNC ? Durability.SYNC : Durability.PAGE_CACHE,
                 TimeUnit.MILLISECONDS.toNanos(config.get(ReplicationKeys.LAG_MS)),
@@ -88,7 +88,7 @@ public record ReplicaSettings(
         return new ReplicaSettings(
                 rules,
                 incarnationId,
-                new FetchSettings(
+                new ReplicaFetchSettings(
                         interBrokerListener,
                         waitMs,
                         config.get(ReplicationKeys.FETCH_BYTES),
@@ -100,9 +100,9 @@ public record ReplicaSettings(
                 TimeUnit.MILLISECONDS.toNanos(Math.min(retentionMs, config.get(LogKeys.INITIAL_TASK_DELAY_MS))),
                 config.get(ReplicationKeys.QUOTA_WINDOWS),
                 TimeUnit.SECONDS.toNanos(config.get(ReplicationKeys.QUOTA_WINDOW_SECONDS)),
-                Scrubbing.of(config),
+                ScrubSettings.of(config),
                 (int) Math.min(limits.openFiles() / 2 / FILES_PER_LOG, Integer.MAX_VALUE),
-                limits.memoryBytes() / RECENT_MEMORY_PART,
+                limits.memoryBytes() / PAGE_CACHE_DIVISOR,
                 HeapBudget.of(LimitKeys.PRODUCERS, config.given(), limits.heapBytes()),
                 limits.heapBytes(),
                 new JournalConfig(

@@ -1,49 +1,49 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.convert.Conversions;
+import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.metadata.ReplicaReportQueue;
-import io.odradek.broker.net.PeerCalls;
+import io.odradek.broker.net.InterBrokerRequestSender;
 import io.odradek.broker.net.PeerTransport;
-import io.odradek.broker.replica.follow.Fetchers;
-import io.odradek.broker.replica.partition.AppendAnswer;
-import io.odradek.broker.replica.partition.AppendBatch;
-import io.odradek.broker.replica.partition.DeletionSink;
-import io.odradek.broker.replica.partition.DueCheckpoints;
-import io.odradek.broker.replica.partition.EndMarker;
+import io.odradek.broker.replica.follow.ReplicaFetcherManager;
+import io.odradek.broker.replica.partition.PartitionAppendResult;
+import io.odradek.broker.replica.partition.ShardAppendRequest;
+import io.odradek.broker.replica.partition.DeleteRecordsSink;
+import io.odradek.broker.replica.partition.CheckpointScheduler;
+import io.odradek.broker.replica.partition.TxnMarkerRequest;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.IntegrityStats;
-import io.odradek.broker.replica.partition.IsrRequests;
-import io.odradek.broker.replica.partition.KnownBrokers;
+import io.odradek.broker.replica.partition.AlterPartitionManager;
+import io.odradek.broker.replica.partition.ShardBrokerView;
 import io.odradek.broker.replica.partition.LeadershipListener;
-import io.odradek.broker.replica.partition.Newcomers;
-import io.odradek.broker.replica.partition.OpenLogs;
+import io.odradek.broker.replica.partition.UnknownProducerGuard;
+import io.odradek.broker.replica.partition.OpenLogCache;
 import io.odradek.broker.replica.partition.PartitionAccess;
-import io.odradek.broker.replica.partition.PartitionRead;
-import io.odradek.broker.replica.partition.RecentWrites;
-import io.odradek.broker.replica.partition.ReplicaFigures;
-import io.odradek.broker.replica.partition.ShardCleaning;
-import io.odradek.broker.replica.partition.ShardDisk;
-import io.odradek.broker.replica.partition.ShardTools;
+import io.odradek.broker.replica.partition.PartitionReadResult;
+import io.odradek.broker.replica.partition.RecentWriteWindow;
+import io.odradek.broker.replica.partition.ReplicaStats;
+import io.odradek.broker.replica.partition.ShardCompactionCandidates;
+import io.odradek.broker.replica.partition.ShardIoScheduler;
+import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.partition.ShardTraffic;
-import io.odradek.broker.replica.partition.ShardTurn;
-import io.odradek.broker.replica.partition.Ticks;
+import io.odradek.broker.replica.partition.EndOfIterationQueue;
+import io.odradek.broker.replica.partition.ReplicaTicker;
 import io.odradek.broker.replica.partition.TruncationGuard;
-import io.odradek.broker.replica.partition.Upkeep;
-import io.odradek.broker.replica.repair.Repairs;
-import io.odradek.broker.replica.repair.Scrubber;
+import io.odradek.broker.replica.partition.ShardMaintenance;
+import io.odradek.broker.replica.repair.SegmentRepairer;
+import io.odradek.broker.replica.repair.LogScrubber;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
-import io.odradek.broker.replica.throttle.Throttles;
+import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.Repacking;
-import io.odradek.log.io.ColdRead;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
@@ -67,162 +67,162 @@ import org.jspecify.annotations.Nullable;
  * here is called on the shard and confined to it.
  */
 public final class ShardReplicas {
-    private final ShardTools shard;
-    private final Upkeep upkeep;
-    private final Map<String, LeadershipListener> leaderships = new HashMap<>();
+    private final ShardContext context;
+    private final ShardMaintenance maintenance;
+    private final Map<String, LeadershipListener> leadershipListeners = new HashMap<>();
     private final ShardTraffic traffic = new ShardTraffic();
-    private final Repackers repackers;
-    private final Fetchers fetchers;
-    private final Repairs repairs;
+    private final RecompressionQueue recompression;
+    private final ReplicaFetcherManager fetchers;
+    private final SegmentRepairer repairs;
     private final AssignedPartitions partitions;
-    private final DirectoryMoves moves;
-    private final Scrubber scrubber;
-    private final PeerCalls questions;
-    private final PeerCalls calls;
+    private final LogDirMoveQueue moves;
+    private final LogScrubber scrubber;
+    private final InterBrokerRequestSender verificationCalls;
+    private final InterBrokerRequestSender calls;
 
     ShardReplicas(
             Shard loop,
-            ReplicaGround ground,
+            ReplicaContext ground,
             ReplicaSettings settings,
             TopicConfigs configs,
             LogStore store,
-            IsrRequests isr,
-            Conversions conversions,
-            Throttles throttles,
+            AlterPartitionManager isr,
+            ConversionExecutor conversions,
+            ReplicationQuotas throttles,
             ReplicaReportQueue reports,
             IntegrityStats stats) {
         PeerTransport peers = ground.peers();
-        var disk = new ShardDisk(loop, ground.io(), store.deletions(), store.directories(), store.journals());
-        this.shard = new ShardTools(
-                loop, new ShardTurn(loop, disk, this::endTurn), disk, new KnownBrokers(loop), settings.rules());
-        this.upkeep = new Upkeep(
-                new Ticks(loop),
-                new DueCheckpoints(loop),
-                new OpenLogs(settings.openLogsMax()),
-                new ShardCleaning(loop));
-        this.repackers = new Repackers(loop, conversions);
+        var disk = new ShardIoScheduler(loop, ground.io(), store.deletions(), store.directories(), store.journals());
+        this.context = new ShardContext(
+                loop, new EndOfIterationQueue(loop, disk, this::endIteration), disk, new ShardBrokerView(loop), settings.rules());
+        this.maintenance = new ShardMaintenance(
+                new ReplicaTicker(loop),
+                new CheckpointScheduler(loop),
+                new OpenLogCache(settings.openLogsMax()),
+                new ShardCompactionCandidates(loop));
+        this.recompression = new RecompressionQueue(loop, conversions);
         // Answers on a connection come in order: those that wait for replicas must not hold up the others.
-        IntFunction<Optional<PeerCalls.Address>> addresses =
+        IntFunction<Optional<InterBrokerRequestSender.Address>> addresses =
                 broker -> address(broker, settings.fetching().listener());
-        this.questions = new PeerCalls(loop, peers, addresses);
-        this.calls = new PeerCalls(loop, peers, addresses);
+        this.verificationCalls = new InterBrokerRequestSender(loop, peers, addresses);
+        this.calls = new InterBrokerRequestSender(loop, peers, addresses);
         this.fetchers =
-                new Fetchers(shard, settings.fetching(), throttles.following().part(loop), peers);
-        var integrity = new ReplicaIntegrity(shard, ground.control(), reports, stats, this::assigned);
-        this.repairs = new Repairs(shard, settings.fetching().listener(), peers, integrity, stats);
-        var shared = new HostedPartition.Shared(
-                new Newcomers(),
+                new ReplicaFetcherManager(context, settings.fetching(), throttles.follower().newShardThrottle(loop), peers);
+        var integrity = new ReplicaIntegrityMonitor(context, ground.control(), reports, stats, this::assigned);
+        this.repairs = new SegmentRepairer(context, settings.fetching().listener(), peers, integrity, stats);
+        var shared = new HostedPartition.SharedServices(
+                new UnknownProducerGuard(),
                 settings.producerBudget(),
-                new RecentWrites(settings.recentBytes()),
-                throttles.leading().part(loop),
+                new RecentWriteWindow(settings.recentBytes()),
+                throttles.leader().newShardThrottle(loop),
                 traffic,
-                leaderships,
+                leadershipListeners,
                 isr,
-                new CoordinatorQuestions(shard.brokers(), questions, configs),
+                new AddPartitionsToTxnVerifier(context.brokers(), verificationCalls, configs),
                 fetchers::progress,
-                new TruncationGuard(shard, ground.disk(), stats),
+                new TruncationGuard(context, ground.disk(), stats),
                 integrity,
-                repairs::damaged);
+                repairs::onCorruption);
         this.partitions =
-                new AssignedPartitions(shard, upkeep, shared, store, ground.control(), fetchers, repairs, integrity);
-        this.moves = new DirectoryMoves(
-                shard, partitions, store.futures(), throttles.moving().part(loop));
-        this.scrubber = new Scrubber(shard, settings.scrubbing(), partitions::keys, partitions::access, repairs);
+                new AssignedPartitions(context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity);
+        this.moves = new LogDirMoveQueue(
+                context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
+        this.scrubber = new LogScrubber(context, settings.scrubSettings(), partitions::keys, partitions::access, repairs);
         loop.execute(scrubber::start);
     }
 
-    private Optional<PeerCalls.Address> address(int broker, String listener) {
-        return Optional.ofNullable(shard.brokers().image().brokers().get(broker))
+    private Optional<InterBrokerRequestSender.Address> address(int broker, String listener) {
+        return Optional.ofNullable(context.brokers().image().brokers().get(broker))
                 .flatMap(image -> image.endpoint(listener))
-                .map(at -> new PeerCalls.Address(at.host(), at.port()));
+                .map(found -> new InterBrokerRequestSender.Address(found.host(), found.port()));
     }
 
     private @Nullable AssignedPartition assigned(PartitionKey key) {
         return partitions.get(key);
     }
 
-    private void endTurn() {
-        fetchers.endTurn();
+    private void endIteration() {
+        fetchers.endIteration();
     }
 
     /**
-     * @param countedOn whether the controllers surely count on this broker at a time, as {@link
+     * @param hasLease whether the controllers surely count on this broker at a time, as {@link
      *     Shard#nanoTime} tells it
      */
-    void countedOn(LongPredicate countedOn) {
-        shard.brokers().countedOn(countedOn);
+    void setLeaseCheck(LongPredicate hasLease) {
+        context.brokers().setLeaseCheck(hasLease);
     }
 
     /** Tells {@code listener} what becomes of this shard's part of {@code topic} from now on. */
-    public void tellLeaderships(String topic, LeadershipListener listener) {
-        leaderships.put(topic, listener);
+    public void addLeadershipListener(String topic, LeadershipListener listener) {
+        leadershipListeners.put(topic, listener);
     }
 
     /** Single requests to other brokers, from this shard. */
-    public PeerCalls calls() {
+    public InterBrokerRequestSender calls() {
         return calls;
     }
 
     // ------------------------------------------------------------------ requests
 
     /** Appends each item of a produce request's part, and answers or parks it. */
-    public void append(AppendBatch batch) {
-        int taken = 0;
-        for (AppendBatch.Item item : batch.items()) {
+    public void append(ShardAppendRequest batch) {
+        int consumed = 0;
+        for (ShardAppendRequest.Item item : batch.items()) {
             @Nullable AssignedPartition assigned = partitions.get(item.key());
-            if (assigned != null && repackers.takes(item.key(), item.records(), assigned.settings)) {
-                repackers.repack(
-                        item.key(), item.records(), assigned.settings, outcome -> appendRepacked(batch, item, outcome));
+            if (assigned != null && recompression.mustHandle(item.key(), item.records(), assigned.settings)) {
+                recompression.recompress(
+                        item.key(), item.records(), assigned.settings, outcome -> appendRecompressed(batch, item, outcome));
             } else {
-                taken += append(batch, item, assigned) ? 1 : 0;
+                consumed += append(batch, item, assigned) ? 1 : 0;
             }
         }
-        batch.taken(taken);
-        batch.startTimer(shard.loop());
+        batch.markConsumed(consumed);
+        batch.startTimer(context.loop());
     }
 
     /** Returns whether the records are not needed any more. */
-    private boolean append(AppendBatch batch, AppendBatch.Item item, @Nullable AssignedPartition assigned) {
+    private boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
         if (assigned == null || assigned.hosted == null) {
-            batch.answer(item.index(), refusal(item.key(), assigned));
+            batch.complete(item.index(), unavailableResult(item.key(), assigned));
             return true;
         }
         return assigned.hosted.append(batch, item);
     }
 
     /** Writes a transaction's marker, and answers or parks it. */
-    public void mark(PartitionKey key, EndMarker marker, AppendBatch batch, int index) {
+    public void writeMarker(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
-            batch.answer(index, refusal(key, assigned));
+            batch.complete(index, unavailableResult(key, assigned));
         } else {
-            assigned.hosted.mark(marker, batch, index);
+            assigned.hosted.writeMarker(marker, batch, index);
         }
     }
 
-    private void appendRepacked(AppendBatch batch, AppendBatch.Item item, Repacking.@Nullable Outcome outcome) {
-        boolean taken = true;
+    private void appendRecompressed(ShardAppendRequest batch, ShardAppendRequest.Item item, Repacking.@Nullable Outcome outcome) {
+        boolean consumed = true;
         switch (outcome) {
-            case null -> batch.answer(item.index(), AppendAnswer.refused(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
+            case null -> batch.complete(item.index(), PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
             case Repacking.Outcome.Packed(ByteBuffer batches) ->
-                taken = append(batch, item.with(batches), partitions.get(item.key()));
+                consumed = append(batch, item.with(batches), partitions.get(item.key()));
             case Repacking.Outcome.Refused(BatchProblem problem) ->
-                batch.answer(item.index(), AppendAnswer.rejected(problem));
+                batch.complete(item.index(), PartitionAppendResult.rejected(problem));
         }
-        if (taken) {
-            batch.taken(1);
+        if (consumed) {
+            batch.markConsumed(1);
         }
-        batch.startTimer(shard.loop());
+        batch.startTimer(context.loop());
     }
 
-    private AppendAnswer refusal(PartitionKey key, @Nullable AssignedPartition assigned) {
+    private PartitionAppendResult unavailableResult(PartitionKey key, @Nullable AssignedPartition assigned) {
         @Nullable
-        PartitionImage at = shard.brokers()
+        PartitionImage found = context.brokers()
                 .image()
                 .partition(key.topicId(), key.partition())
                 .orElse(null);
-        return AppendAnswer.refused(
-                unavailable(assigned), null, at == null ? -1 : at.leader(), at == null ? -1 : at.leaderEpoch());
+        return PartitionAppendResult.failed(
+                unavailable(assigned), null, found == null ? -1 : found.leader(), found == null ? -1 : found.leaderEpoch());
     }
 
     private static ErrorCode unavailable(@Nullable AssignedPartition assigned) {
@@ -233,34 +233,34 @@ public final class ShardReplicas {
         return new PartitionKey(watch.topicId(), watch.partition());
     }
 
-    /** See {@link ShardDisk#bring}. */
-    public void bring(ColdRead cold, Runnable again) {
-        shard.disk().bring(cold, again);
+    /** See {@link ShardIoScheduler#prefetch}. */
+    public void prefetch(PageCacheMissException miss, Runnable retry) {
+        context.disk().prefetch(miss, retry);
     }
 
-    /** @throws ColdRead for a consumer, which asks again once that is brought; a follower is told by news */
-    public PartitionRead read(FetchWatch.Order order) throws ColdRead {
-        PartitionKey key = keyOf(order.watch());
+    /** @throws PageCacheMissException for a consumer, which asks again once that is brought; a follower is told by news */
+    public PartitionReadResult read(FetchWatch.ReadRequest request) throws PageCacheMissException {
+        PartitionKey key = keyOf(request.watch());
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
-            AppendAnswer why = refusal(key, assigned);
-            return PartitionRead.failed(why.error(), why.leader(), why.leaderEpoch());
+            PartitionAppendResult result = unavailableResult(key, assigned);
+            return PartitionReadResult.failed(result.error(), result.leader(), result.leaderEpoch());
         }
-        return assigned.hosted.read(order);
+        return assigned.hosted.read(request);
     }
 
     /** See {@link HostedPartition#readBetween}. */
-    public PartitionRead readBetween(
-            PartitionKey key, int leaderEpoch, long first, long last, int bytesMax, boolean anyway, Impatience reader)
-            throws ColdRead {
+    public PartitionReadResult readBetween(
+            PartitionKey key, int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
+            throws PageCacheMissException {
         @Nullable AssignedPartition assigned = partitions.get(key);
         return assigned == null || assigned.hosted == null
-                ? PartitionRead.failed(unavailable(assigned), -1, -1)
-                : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, anyway, reader);
+                ? PartitionReadResult.failed(unavailable(assigned), -1, -1)
+                : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader);
     }
 
     /** A follower's progress, told between orders. */
-    public void progress(FetchWatch watch, int leaderEpoch, long logEnd, long flushed) {
+    public void followerProgress(FetchWatch watch, int leaderEpoch, long logEnd, long flushed) {
         watch.progress(leaderEpoch, logEnd, flushed);
     }
 
@@ -281,7 +281,7 @@ public final class ShardReplicas {
     }
 
     /** Deletes the records below {@code before}, or below the high watermark if it is -1. */
-    public void deleteRecords(PartitionKey key, long before, int index, DeletionSink sink) {
+    public void deleteRecords(PartitionKey key, long before, int index, DeleteRecordsSink sink) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
             sink.deleted(index, unavailable(assigned), -1);
@@ -291,7 +291,7 @@ public final class ShardReplicas {
     }
 
     public void unwatch(FetchWatch watch) {
-        watch.end();
+        watch.close();
     }
 
     /** The replica and its log, for requests that only look; null when it is not here. */
@@ -317,17 +317,17 @@ public final class ShardReplicas {
     }
 
     /** How every replica that is here is now. */
-    public List<ReplicaFigures> figures() {
+    public List<ReplicaStats> stats() {
         return partitions.all().stream()
                 .map(assigned -> assigned.hosted)
                 .filter(Objects::nonNull)
-                .map(HostedPartition::figures)
+                .map(HostedPartition::stats)
                 .toList();
     }
 
-    /** See {@link ShardDisk#timeFlushes}. */
+    /** See {@link ShardIoScheduler#timeFlushes}. */
     public void timeFlushes(LongConsumer nanos) {
-        shard.disk().timeFlushes(nanos);
+        context.disk().timeFlushes(nanos);
     }
 
     /** What was written and read here. */
@@ -336,30 +336,30 @@ public final class ShardReplicas {
     }
 
     /** What a session was to be sent of a partition is not what was written. */
-    public void damaged(FetchWatch watch, long offset) {
+    public void reportCorruption(FetchWatch watch, long offset) {
         @Nullable PartitionAccess hosted = partitions.access(keyOf(watch));
         if (hosted != null) {
-            repairs.damaged(hosted, offset);
+            repairs.onCorruption(hosted, offset);
         }
     }
 
     /** What a session was to be sent of a partition cannot be read. */
-    public void unreadable(FetchWatch watch, IOException e) {
+    public void reportReadFailure(FetchWatch watch, IOException e) {
         @Nullable PartitionAccess hosted = partitions.access(keyOf(watch));
         if (hosted != null) {
-            shard.disk().failed(hosted, e);
+            context.disk().failed(hosted, e);
         }
     }
 
     // ------------------------------------------------------------------ the broker's affairs
 
-    void apply(ClusterImage newer, Collection<PartitionUpdate> updates, boolean brokersChanged) {
-        shard.brokers().image(newer);
+    void apply(ClusterImage newImage, Collection<PartitionUpdate> updates, boolean brokersChanged) {
+        context.brokers().image(newImage);
         partitions.apply(updates, brokersChanged);
     }
 
-    void demoted(Set<Integer> brokers) {
-        shard.brokers().demoted(brokers);
+    void setDemoted(Set<Integer> brokers) {
+        context.brokers().setDemoted(brokers);
         partitions.apply(List.of(), true);
     }
 
@@ -374,12 +374,12 @@ public final class ShardReplicas {
     }
 
     /** Moves a replica to another directory, or has it stay in its own (KIP-113). */
-    ErrorCode moveTo(PartitionKey key, LogDirectory to) {
-        return moves.move(key, to);
+    ErrorCode moveTo(PartitionKey key, LogDirectory destination) {
+        return moves.move(key, destination);
     }
 
     /** The replicas that are on their way. */
-    public List<FutureReplica> futures() {
+    public List<FutureReplica> futureReplicas() {
         return moves.describe();
     }
 
@@ -387,10 +387,10 @@ public final class ShardReplicas {
      * Every leader drops what its topic's retention does not keep, and every replica forgets
      * producers that were silent for too long.
      */
-    void retainAll() {
+    void enforceRetention() {
         for (AssignedPartition assigned : partitions.all()) {
             if (assigned.hosted != null) {
-                assigned.hosted.retain(() -> assigned.settings.retention());
+                assigned.hosted.enforceRetention(() -> assigned.settings.retention());
                 assigned.hosted.expireProducers();
             }
         }
@@ -404,8 +404,8 @@ public final class ShardReplicas {
         }
     }
 
-    ShardCleaning compaction() {
-        return upkeep.compaction();
+    ShardCompactionCandidates compaction() {
+        return maintenance.compaction();
     }
 
     /**
@@ -414,25 +414,25 @@ public final class ShardReplicas {
      * @param recovery whether to move the recovery points on, too
      */
     List<LogCheckpoint> takeCheckpoints(boolean recovery) {
-        return upkeep.checkpoints().take(recovery);
+        return maintenance.checkpoints().take(recovery);
     }
 
     /** Stops; gives out the replicas, which nobody uses here any more. */
-    void close(Consumer<List<HostedPartition>> then) {
+    void close(Consumer<List<HostedPartition>> callback) {
         scrubber.close();
-        questions.close();
+        verificationCalls.close();
         calls.close();
         fetchers.close();
         List<HostedPartition> open = partitions.close();
-        int[] left = {open.size()};
+        int[] remaining = {open.size()};
         if (open.isEmpty()) {
-            then.accept(open);
+            callback.accept(open);
             return;
         }
         for (HostedPartition partition : open) {
             partition.close(() -> {
-                if (--left[0] == 0) {
-                    then.accept(open);
+                if (--remaining[0] == 0) {
+                    callback.accept(open);
                 }
             });
         }

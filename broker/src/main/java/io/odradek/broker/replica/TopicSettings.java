@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TopicSettings(
         LogConfig log,
-        Packing packing,
+        Packing compression,
         int minInsyncReplicas,
         Retention retention,
         @Nullable CleanRules compaction,
@@ -63,7 +63,7 @@ record TopicSettings(
             boolean deletes = cleanup.contains("delete");
             return new TopicSettings(
                     log,
-                    packing(image, topic, rules.maxMessageBytes()),
+                    compression(image, topic, rules.maxMessageBytes()),
                     value(image, topic, TopicKeys.MIN_INSYNC),
                     deletes
                             ? new Retention(
@@ -89,19 +89,19 @@ record TopicSettings(
         }
 
         /** Whatever the bound is set to, one request never unpacks to more than is reasonable. */
-        private Packing packing(ClusterImage image, String topic, int maxMessageBytes) {
-            int unpackedBytesMax = Math.min(
+        private Packing compression(ClusterImage image, String topic, int maxMessageBytes) {
+            int maxDecompressedBytes = Math.min(
                     value(image, topic, TopicKeys.DECOMPRESSED_BYTES),
                     Math.max(UpConversion.UNPACKED_BYTES_MAX, maxMessageBytes));
             return switch (value(image, topic, TopicKeys.COMPRESSION_TYPE)) {
-                case "uncompressed" -> new Packing(Compression.NONE, 0, unpackedBytesMax);
-                case "snappy" -> new Packing(Compression.SNAPPY, 0, unpackedBytesMax);
+                case "uncompressed" -> new Packing(Compression.NONE, 0, maxDecompressedBytes);
+                case "snappy" -> new Packing(Compression.SNAPPY, 0, maxDecompressedBytes);
                 case "gzip" ->
-                    new Packing(Compression.GZIP, value(image, topic, TopicKeys.GZIP_LEVEL), unpackedBytesMax);
-                case "lz4" -> new Packing(Compression.LZ4, value(image, topic, TopicKeys.LZ4_LEVEL), unpackedBytesMax);
+                    new Packing(Compression.GZIP, value(image, topic, TopicKeys.GZIP_LEVEL), maxDecompressedBytes);
+                case "lz4" -> new Packing(Compression.LZ4, value(image, topic, TopicKeys.LZ4_LEVEL), maxDecompressedBytes);
                 case "zstd" ->
-                    new Packing(Compression.ZSTD, value(image, topic, TopicKeys.ZSTD_LEVEL), unpackedBytesMax);
-                default -> new Packing(null, 0, unpackedBytesMax);
+                    new Packing(Compression.ZSTD, value(image, topic, TopicKeys.ZSTD_LEVEL), maxDecompressedBytes);
+                default -> new Packing(null, 0, maxDecompressedBytes);
             };
         }
 

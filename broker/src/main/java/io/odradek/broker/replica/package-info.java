@@ -1,5 +1,5 @@
 /**
- * The replicas of a broker. {@code ReplicaService} follows metadata and knows each shard's part,
+ * The replicas of a broker. {@code ReplicaManager} follows metadata and knows each shard's part,
  * {@code ShardReplicas}: there requests arrive, and {@code AssignedPartitions} says which replicas
  * there are.
  *

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * name, however many there are. Immutable.
  */
 final class AclIndex {
-    private static final String EVERYTHING = "*";
-    private static final String EVERYBODY = "User:*";
+    private static final String WILDCARD = "*";
+    private static final String WILDCARD_PRINCIPAL = "User:*";
     private static final int DENY = 2;
 
     /** ACLs of one type of resource. */
-    private static final class Named {
+    private static final class ResourceAcls {
         final Map<String, List<Acl>> literal = new HashMap<>();
         final Map<String, List<Acl>> prefixed = new HashMap<>();
         final NavigableSet<Integer> prefixLengths = new TreeSet<>();
@@ -40,29 +40,29 @@ final class AclIndex {
             }
         }
 
-        /** Those that concern {@code name}, until one is {@code last}. */
-        boolean any(String name, Predicate<Acl> last) {
-            return prefixes(name, last)
-                    || any(literal.get(EVERYTHING), last)
-                    || (!name.equals(EVERYTHING) && any(literal.get(name), last));
+        /** Those that concern {@code name}, until one is {@code predicate}. */
+        boolean anyMatch(String name, Predicate<Acl> predicate) {
+            return anyPrefixMatch(name, predicate)
+                    || anyMatch(literal.get(WILDCARD), predicate)
+                    || (!name.equals(WILDCARD) && anyMatch(literal.get(name), predicate));
         }
 
         /** Those that concern every name which begins so. */
-        boolean prefixes(String name, Predicate<Acl> last) {
+        boolean anyPrefixMatch(String name, Predicate<Acl> predicate) {
             for (int length : prefixLengths) {
                 if (length > name.length()) {
                     return false;
                 }
-                if (any(prefixed.get(name.substring(0, length)), last)) {
+                if (anyMatch(prefixed.get(name.substring(0, length)), predicate)) {
                     return true;
                 }
             }
             return false;
         }
 
-        private static boolean any(@Nullable List<Acl> acls, Predicate<Acl> last) {
+        private static boolean anyMatch(@Nullable List<Acl> acls, Predicate<Acl> predicate) {
             for (int i = 0; acls != null && i < acls.size(); i++) {
-                if (last.test(acls.get(i))) {
+                if (predicate.test(acls.get(i))) {
                     return true;
                 }
             }
@@ -71,28 +71,28 @@ final class AclIndex {
     }
 
     /** What the ACLs say of one operation. */
-    private enum Verdict {
+    private enum AclResult {
         ALLOWED,
         DENIED,
         /** No ACL is about the resource. */
-        SILENT
+        NO_ACLS
     }
 
-    private final Map<Resource, Named> byResource = new EnumMap<>(Resource.class);
+    private final Map<AclResourceType, ResourceAcls> byResource = new EnumMap<>(AclResourceType.class);
 
     /** The hosts that are ranges. Earlier releases stored malformed ones too; those match no client, as in Apache Kafka. */
     private final Map<String, CidrBlock> ranges = new HashMap<>();
 
     AclIndex(Collection<Acl> acls) {
-        for (Resource resource : Resource.values()) {
-            byResource.put(resource, new Named());
+        for (AclResourceType resource : AclResourceType.values()) {
+            byResource.put(resource, new ResourceAcls());
         }
-        Map<Integer, Named> byCode = new HashMap<>();
-        byResource.forEach((resource, named) -> byCode.put(resource.code(), named));
+        Map<Integer, ResourceAcls> byCode = new HashMap<>();
+        byResource.forEach((resource, resourceAcls) -> byCode.put(resource.code(), resourceAcls));
         for (Acl acl : acls) {
-            Named named = byCode.get(acl.resourceType());
-            if (named != null) {
-                named.add(acl);
+            ResourceAcls resourceAcls = byCode.get(acl.resourceType());
+            if (resourceAcls != null) {
+                resourceAcls.add(acl);
             }
             if (CidrBlock.isRange(acl.host())) {
                 ranges.computeIfAbsent(acl.host(), AclIndex::range);
@@ -109,45 +109,45 @@ final class AclIndex {
     }
 
     /** @param allowEveryone whether a resource without ACLs is open */
-    boolean allows(String principal, String host, Right right, boolean allowEveryone) {
-        @Nullable String name = right.name();
+    boolean allows(String principal, String host, AclAction action, boolean allowEveryone) {
+        @Nullable String name = action.name();
         // For any one resource, the empty name finds the wildcard ACLs.
-        Verdict verdict = judge(principal, host, right.operation(), right.resource(), name == null ? "" : name);
-        return verdict == Verdict.ALLOWED
-                || (verdict == Verdict.SILENT && allowEveryone)
-                || (name == null && allowsSome(principal, host, right.operation(), right.resource()));
+        AclResult result = evaluate(principal, host, action.operation(), action.resource(), name == null ? "" : name);
+        return result == AclResult.ALLOWED
+                || (result == AclResult.NO_ACLS && allowEveryone)
+                || (name == null && allowsSome(principal, host, action.operation(), action.resource()));
     }
 
-    private Named named(Resource resource) {
+    private ResourceAcls aclsOf(AclResourceType resource) {
         return Objects.requireNonNull(byResource.get(resource));
     }
 
     /** As Apache Kafka judges: one that denies is stronger than any that allows. */
-    private Verdict judge(String principal, String host, Operation operation, Resource resource, String name) {
+    private AclResult evaluate(String principal, String host, AclOperation operation, AclResourceType resource, String name) {
         boolean[] seen = new boolean[2]; // whether there is one, and one that allows
-        boolean denied = named(resource).any(name, acl -> {
+        boolean denied = aclsOf(resource).anyMatch(name, acl -> {
             seen[0] = true;
-            if (!concerns(acl, principal, host)) {
+            if (!appliesTo(acl, principal, host)) {
                 return false;
             }
             if (acl.permission() == DENY) {
-                return operation.isForbiddenBy(acl.operation());
+                return operation.isMatchedBy(acl.operation());
             }
             seen[1] |= operation.isAllowedBy(acl.operation());
             return false;
         });
         if (denied) {
-            return Verdict.DENIED;
+            return AclResult.DENIED;
         }
         if (seen[1]) {
-            return Verdict.ALLOWED;
+            return AclResult.ALLOWED;
         }
-        return seen[0] ? Verdict.DENIED : Verdict.SILENT;
+        return seen[0] ? AclResult.DENIED : AclResult.NO_ACLS;
     }
 
-    private boolean concerns(Acl acl, String principal, String host) {
-        return (acl.principal().equals(principal) || acl.principal().equals(EVERYBODY))
-                && (acl.host().equals(EVERYTHING) || acl.host().equals(host) || isInRange(host, acl));
+    private boolean appliesTo(Acl acl, String principal, String host) {
+        return (acl.principal().equals(principal) || acl.principal().equals(WILDCARD_PRINCIPAL))
+                && (acl.host().equals(WILDCARD) || acl.host().equals(host) || isInRange(host, acl));
     }
 
     private boolean isInRange(String host, Acl acl) {
@@ -156,20 +156,20 @@ final class AclIndex {
     }
 
     /** Whether there is a name for which an ACL allows {@code operation} and none denies it (KIP-679). */
-    private boolean allowsSome(String principal, String host, Operation operation, Resource resource) {
-        Named named = named(resource);
+    private boolean allowsSome(String principal, String host, AclOperation operation, AclResourceType resource) {
+        ResourceAcls resourceAcls = aclsOf(resource);
         Predicate<Acl> denies = acl ->
-                acl.permission() == DENY && operation.isForbiddenBy(acl.operation()) && concerns(acl, principal, host);
+                acl.permission() == DENY && operation.isMatchedBy(acl.operation()) && appliesTo(acl, principal, host);
         Predicate<Acl> allows = acl ->
-                acl.permission() != DENY && operation.isForbiddenBy(acl.operation()) && concerns(acl, principal, host);
-        if (Named.any(named.literal.get(EVERYTHING), denies)) {
+                acl.permission() != DENY && operation.isMatchedBy(acl.operation()) && appliesTo(acl, principal, host);
+        if (ResourceAcls.anyMatch(resourceAcls.literal.get(WILDCARD), denies)) {
             return false;
         }
-        return named.literal.values().stream()
+        return resourceAcls.literal.values().stream()
                         .flatMap(List::stream)
-                        .anyMatch(acl -> allows.test(acl) && !named.any(acl.resourceName(), denies))
-                || named.prefixed.values().stream()
+                        .anyMatch(acl -> allows.test(acl) && !resourceAcls.anyMatch(acl.resourceName(), denies))
+                || resourceAcls.prefixed.values().stream()
                         .flatMap(List::stream)
-                        .anyMatch(acl -> allows.test(acl) && !named.prefixes(acl.resourceName(), denies));
+                        .anyMatch(acl -> allows.test(acl) && !resourceAcls.anyPrefixMatch(acl.resourceName(), denies));
     }
 }

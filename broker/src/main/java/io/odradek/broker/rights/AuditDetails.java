@@ -68,16 +68,16 @@ final class AuditDetails {
                             case ALLOW -> "Allow";
                             default -> "Allow or Deny";
                         },
-                        Arrays.stream(Operation.values())
+                        Arrays.stream(AclOperation.values())
                                 .filter(operation -> operation.code() == acl.operation())
-                                .map(Operation::toString)
+                                .map(AclOperation::toString)
                                 .findFirst()
-                                .orElse(acl.operation() == Operation.ALL ? "All" : "any operation"),
+                                .orElse(acl.operation() == AclOperation.ALL ? "All" : "any operation"),
                         acl.principal() == null ? "any principal" : AuditText.word(acl.principal()),
                         acl.host() == null ? "any host" : AuditText.word(acl.host()),
-                        Arrays.stream(Resource.values())
+                        Arrays.stream(AclResourceType.values())
                                 .filter(resource -> resource.code() == acl.resourceType())
-                                .map(Resource::option)
+                                .map(AclResourceType::option)
                                 .findFirst()
                                 .orElse("any resource"),
                         acl.patternType() == AclFilter.PREFIXED ? " prefix" : "",

@@ -17,17 +17,17 @@ final class AuditText {
     }
 
     static String quoted(String text) {
-        StringBuilder shown = new StringBuilder("'");
+        StringBuilder escaped = new StringBuilder("'");
         text.codePoints().limit(CODE_POINTS_MAX).forEach(c -> {
             if (c == '\'' || c == '\\') {
-                shown.append('\\').append((char) c);
+                escaped.append('\\').append((char) c);
             } else if (isInvisible(c)) {
-                shown.append("\\u%04x".formatted(c));
+                escaped.append("\\u%04x".formatted(c));
             } else {
-                shown.appendCodePoint(c);
+                escaped.appendCodePoint(c);
             }
         });
-        return shown.append(text.codePointCount(0, text.length()) > CODE_POINTS_MAX ? "…'" : "'")
+        return escaped.append(text.codePointCount(0, text.length()) > CODE_POINTS_MAX ? "…'" : "'")
                 .toString();
     }
 

@@ -18,9 +18,9 @@ final class DescribableTopics {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     record Source(
-            Function<List<Right>, CompletableFuture<Map<Right, Boolean>>> plugin, ClusterImage image, long nowNanos) {}
+            Function<List<AclAction>, CompletableFuture<Map<AclAction, Boolean>>> plugin, ClusterImage image, long nowNanos) {}
 
-    private Map<Right, Boolean> decided = Map.of();
+    private Map<AclAction, Boolean> decided = Map.of();
     private Object version = new Object();
     private boolean inFlight;
     private long calledAtNanos;
@@ -29,19 +29,19 @@ final class DescribableTopics {
     private boolean awaited;
 
     /** Null while one of {@code topics} is undecided. */
-    synchronized @Nullable List<String> among(List<String> topics, Source source) {
-        List<Right> rights = topics.stream().map(Operation.DESCRIBE::topic).toList();
-        if (!decided.keySet().containsAll(rights)) {
+    synchronized @Nullable List<String> filter(List<String> topics, Source source) {
+        List<AclAction> actions = topics.stream().map(AclOperation.DESCRIBE::topic).toList();
+        if (!decided.keySet().containsAll(actions)) {
             awaited = true;
-            refresh(rights, source);
+            refresh(actions, source);
             return null;
         }
         return topics.stream()
-                .filter(topic -> decided.getOrDefault(Operation.DESCRIBE.topic(topic), false))
+                .filter(topic -> decided.getOrDefault(AclOperation.DESCRIBE.topic(topic), false))
                 .toList();
     }
 
-    /** See {@link TopicRights#version}. Also refreshes decisions that are old. */
+    /** See {@link TopicPermissions#version}. Also refreshes decisions that are old. */
     synchronized Object version(Source source) {
         if (!decided.isEmpty() && source.nowNanos - calledAtNanos >= REFRESH_NANOS) {
             refresh(List.of(), source);
@@ -49,20 +49,20 @@ final class DescribableTopics {
         return version;
     }
 
-    private void refresh(List<Right> more, Source source) {
+    private void refresh(List<AclAction> more, Source source) {
         if (inFlight) {
             return;
         }
         inFlight = true;
         calledAtNanos = source.nowNanos;
-        Stream<Right> existing = decided.keySet().stream()
-                .filter(right -> source.image.topicIds().containsKey(right.name()));
+        Stream<AclAction> existing = decided.keySet().stream()
+                .filter(action -> source.image.topicIds().containsKey(action.name()));
         var _ = source.plugin
                 .apply(Stream.concat(existing, more.stream()).distinct().toList())
                 .thenAccept(this::received);
     }
 
-    private synchronized void received(Map<Right, Boolean> results) {
+    private synchronized void received(Map<AclAction, Boolean> results) {
         if (awaited || !results.equals(decided)) {
             version = new Object();
         }

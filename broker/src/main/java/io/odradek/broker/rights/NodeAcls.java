@@ -14,6 +14,6 @@ public final class NodeAcls {
      */
     public boolean allowsClusterAction(ClusterImage image, boolean allowEveryone, String principal, String host) {
         return indexes.of(image.access().acls())
-                .allows(principal, host, Operation.CLUSTER_ACTION.cluster(), allowEveryone);
+                .allows(principal, host, AclOperation.CLUSTER_ACTION.cluster(), allowEveryone);
     }
 }

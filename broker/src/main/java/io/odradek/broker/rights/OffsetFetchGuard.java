@@ -1,6 +1,6 @@
 package io.odradek.broker.rights;
 
-import static io.odradek.broker.rights.Operation.DESCRIBE;
+import static io.odradek.broker.rights.AclOperation.DESCRIBE;
 
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
@@ -22,73 +22,73 @@ import org.jspecify.annotations.Nullable;
  * OffsetFetch: of a group that may be described, topics that may not are an error where they are
  * named, and left out where all were asked for. Before version 8 a request knows one group.
  */
-record OffsetFetchGuard(TopicIds ids) {
-    private static final short REFUSED = ErrorCode.TOPIC_AUTHORIZATION_FAILED.code();
+record OffsetFetchGuard(TopicNameResolver ids) {
+    private static final short DENIED = ErrorCode.TOPIC_AUTHORIZATION_FAILED.code();
 
-    Guard<?, ?> guard() {
-        return new Guard<OffsetFetchRequest, OffsetFetchResponse>(ApiKey.OFFSET_FETCH)
-                .needs(request -> request.groups().isEmpty() ? DESCRIBE.group(request.groupId()) : null)
-                .each(
+    ApiGuard<?, ?> guard() {
+        return new ApiGuard<OffsetFetchRequest, OffsetFetchResponse>(ApiKey.OFFSET_FETCH)
+                .requires(request -> request.groups().isEmpty() ? DESCRIBE.group(request.groupId()) : null)
+                .requiresPerPart(
                         OffsetFetchRequest::groups,
                         (_, group) -> DESCRIBE.group(group.groupId()),
                         (request, some) -> request.toBuilder().groups(some).build(),
                         OffsetFetchResponse::groups,
-                        (answer, all) -> answer.toBuilder().groups(all).build())
-                .shows(this::cover);
+                        (response, all) -> response.toBuilder().groups(all).build())
+                .filtersResponse(this::filter);
     }
 
-    private OffsetFetchResponse cover(OffsetFetchRequest request, OffsetFetchResponse answer, Rights rights) {
+    private OffsetFetchResponse filter(OffsetFetchRequest request, OffsetFetchResponse response, ClientPermissions permissions) {
         if (request.groups().isEmpty()) {
             List<OffsetFetchResponseTopic> topics = new ArrayList<>();
-            for (OffsetFetchResponseTopic topic : answer.topics()) {
-                if (rights.has(DESCRIBE.topic(topic.name()))) {
+            for (OffsetFetchResponseTopic topic : response.topics()) {
+                if (permissions.has(DESCRIBE.topic(topic.name()))) {
                     topics.add(topic);
                 } else if (request.topics() != null) {
-                    topics.add(refused(topic));
+                    topics.add(denied(topic));
                 }
             }
-            return answer.toBuilder().topics(topics).build();
+            return response.toBuilder().topics(topics).build();
         }
-        Set<String> whole = new HashSet<>();
+        Set<String> allTopics = new HashSet<>();
         for (OffsetFetchRequestGroup group : request.groups()) {
             if (group.topics() == null) {
-                whole.add(group.groupId());
+                allTopics.add(group.groupId());
             }
         }
-        return answer.toBuilder()
-                .groups(answer.groups().stream()
-                        .map(group -> cover(group, whole.contains(group.groupId()), rights))
+        return response.toBuilder()
+                .groups(response.groups().stream()
+                        .map(group -> filter(group, allTopics.contains(group.groupId()), permissions))
                         .toList())
                 .build();
     }
 
-    private OffsetFetchResponseGroup cover(OffsetFetchResponseGroup group, boolean whole, Rights rights) {
+    private OffsetFetchResponseGroup filter(OffsetFetchResponseGroup group, boolean allTopics, ClientPermissions permissions) {
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         for (OffsetFetchResponseTopics topic : group.topics()) {
             @Nullable String name = ids.name(topic.name(), topic.topicId());
-            if (name == null || rights.has(DESCRIBE.topic(name))) {
+            if (name == null || permissions.has(DESCRIBE.topic(name))) {
                 topics.add(topic);
-            } else if (!whole) {
-                topics.add(refused(topic));
+            } else if (!allTopics) {
+                topics.add(denied(topic));
             }
         }
         return group.toBuilder().topics(topics).build();
     }
 
-    private static OffsetFetchResponseTopic refused(OffsetFetchResponseTopic topic) {
+    private static OffsetFetchResponseTopic denied(OffsetFetchResponseTopic topic) {
         return new OffsetFetchResponseTopic(
                 topic.name(),
                 topic.partitions().stream()
-                        .map(p -> new OffsetFetchResponsePartition(p.partitionIndex(), -1, -1, "", REFUSED))
+                        .map(p -> new OffsetFetchResponsePartition(p.partitionIndex(), -1, -1, "", DENIED))
                         .toList());
     }
 
-    private static OffsetFetchResponseTopics refused(OffsetFetchResponseTopics topic) {
+    private static OffsetFetchResponseTopics denied(OffsetFetchResponseTopics topic) {
         return new OffsetFetchResponseTopics(
                 topic.name(),
                 topic.topicId(),
                 topic.partitions().stream()
-                        .map(p -> new OffsetFetchResponsePartitions(p.partitionIndex(), -1, -1, "", REFUSED))
+                        .map(p -> new OffsetFetchResponsePartitions(p.partitionIndex(), -1, -1, "", DENIED))
                         .toList());
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.broker.rights;
 
 import io.odradek.broker.net.ApiHandler;
-import io.odradek.broker.net.HandlerInFront;
+import io.odradek.broker.net.DelegatingHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.wire.api.ApiKey;
@@ -37,10 +37,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves CreateAcls, DeleteAcls or DescribeAcls through an authorizer plug-in. ACLs in the metadata log would have no effect.
  *
- * @param behind supplies the versions and the form of a failure; it handles nothing
+ * @param delegate supplies the versions and the form of a failure; it handles nothing
  */
-record PluginAclHandler<Q extends Request>(ApiHandler<Q> behind, AuthorizerPlugin plugin, PluginAuthorizer authorizer)
-        implements HandlerInFront<Q> {
+record PluginAclHandler<Q extends Request>(ApiHandler<Q> delegate, AuthorizerPlugin plugin, PluginAuthorizer authorizer)
+        implements DelegatingHandler<Q> {
     private static final Logger LOG = LoggerFactory.getLogger(PluginAclHandler.class);
 
     private record ResourcePattern(int type, String name, int patternType) {}

@@ -26,7 +26,7 @@ public final class PluginAuthorizer {
 
     private final AuthorizerPlugin plugin;
     private final Map<String, String> protocols;
-    private final @Nullable ConnectionQueues queues;
+    private final @Nullable AuthorizationQueues queues;
     private final ShareSessionTopics shareSessions = new ShareSessionTopics();
     private final LruMap<Client, DescribableTopics> describable = new LruMap<>(REGEX_CLIENTS_MAX);
 
@@ -35,7 +35,7 @@ public final class PluginAuthorizer {
      * @param ordered whether the requests of a connection must be handled in order; forwarded requests have none
      */
     public PluginAuthorizer(AuthorizerPlugin plugin, Map<String, String> protocols, boolean ordered) {
-        this.queues = ordered ? new ConnectionQueues() : null;
+        this.queues = ordered ? new AuthorizationQueues() : null;
         this.plugin = plugin;
         this.protocols = Map.copyOf(protocols);
     }
@@ -47,8 +47,8 @@ public final class PluginAuthorizer {
 
     /** Authorizes and handles a request after those that its connection sent before. On the connection's shard. */
     <Q extends Request, R extends Response> void enqueue(
-            GuardedHandler<Q, R> guarded, RequestContext context, Q request, Responder responder) {
-        Consumer<Runnable> task = next -> new PluginRequest<>(this, guarded, context, request, responder, next).start();
+            AuthorizingHandler<Q, R> guarded, RequestContext context, Q request, Responder responder) {
+        Consumer<Runnable> task = next -> new PluginAuthorizedRequest<>(this, guarded, context, request, responder, next).start();
         if (queues == null) {
             task.accept(() -> {});
         } else {
@@ -70,17 +70,17 @@ public final class PluginAuthorizer {
      *
      * @param audited false where the decisions only filter a response
      */
-    CompletableFuture<Map<Right, Boolean>> authorize(
-            RequestContext context, ApiKey key, List<Right> rights, boolean audited) {
-        List<AuthorizerPlugin.Action> actions = rights.stream()
-                .map(right -> new AuthorizerPlugin.Action(
-                        right.operation().code(), right.resource().code(), right.name(), audited))
+    CompletableFuture<Map<AclAction, Boolean>> authorize(
+            RequestContext context, ApiKey key, List<AclAction> required, boolean audited) {
+        List<AuthorizerPlugin.Action> actions = required.stream()
+                .map(action -> new AuthorizerPlugin.Action(
+                        action.operation().code(), action.resource().code(), action.name(), audited))
                 .toList();
         return plugin.authorize(requester(context, key), actions).handle((results, failure) -> {
-            boolean usable = failure == null && results.size() == rights.size();
-            Map<Right, Boolean> decided = new HashMap<>();
-            for (int i = 0; i < rights.size(); i++) {
-                decided.put(rights.get(i), usable && results.get(i));
+            boolean usable = failure == null && results.size() == required.size();
+            Map<AclAction, Boolean> decided = new HashMap<>();
+            for (int i = 0; i < required.size(); i++) {
+                decided.put(required.get(i), usable && results.get(i));
             }
             return decided;
         });

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * granted; its result is discarded, the plug-in decides those rights in one call, and the evaluation is run again. Only a run that
  * met no undecided right counts. Thread-safe.
  */
-final class PluginDecisions implements Decisions {
+final class PluginDecisions implements AuthorizationDecisions {
     /** A guard needs at most four, for alternatives and dependent parts. What is undecided after these is denied. */
     private static final int CALLS_MAX = 6;
 
@@ -28,7 +28,7 @@ final class PluginDecisions implements Decisions {
     private final ApiKey key;
     private final Supplier<ClusterImage> metadata;
     private final Consumer<RuntimeException> failed;
-    private final Map<Right, Boolean> known = new ConcurrentHashMap<>();
+    private final Map<AclAction, Boolean> known = new ConcurrentHashMap<>();
 
     /** @param failed receives what an evaluation or its continuation throws */
     PluginDecisions(
@@ -45,44 +45,44 @@ final class PluginDecisions implements Decisions {
     }
 
     @Override
-    public Rights decided() {
-        return rights(right -> known.getOrDefault(right.action(), false));
+    public ClientPermissions decided() {
+        return permissions(action -> known.getOrDefault(action.withoutAlternative(), false));
     }
 
-    private Rights rights(Predicate<Right> grants) {
-        return new Rights(context.principal(), false, false, grants);
+    private ClientPermissions permissions(Predicate<AclAction> grants) {
+        return new ClientPermissions(context.principal(), false, false, grants);
     }
 
     @Override
-    public <T> void evaluate(Function<Rights, T> evaluation, Consumer<T> then) {
-        evaluate(false, evaluation, then);
+    public <T> void evaluate(Function<ClientPermissions, T> evaluation, Consumer<T> callback) {
+        evaluate(false, evaluation, callback);
     }
 
     /** @param audited whether a denial refuses the request, and does not just filter its response */
-    <T> void evaluate(boolean audited, Function<Rights, T> evaluation, Consumer<T> then) {
-        run(audited, evaluation, then, CALLS_MAX);
+    <T> void evaluate(boolean audited, Function<ClientPermissions, T> evaluation, Consumer<T> callback) {
+        run(audited, evaluation, callback, CALLS_MAX);
     }
 
-    private <T> void run(boolean audited, Function<Rights, T> evaluation, Consumer<T> then, int callsLeft) {
+    private <T> void run(boolean audited, Function<ClientPermissions, T> evaluation, Consumer<T> callback, int callsLeft) {
         try {
-            Set<Right> undecided = new LinkedHashSet<>();
+            Set<AclAction> undecided = new LinkedHashSet<>();
             T result =
-                    evaluation.apply(callsLeft == 0 ? decided() : rights(right -> presume(right.action(), undecided)));
+                    evaluation.apply(callsLeft == 0 ? decided() : permissions(action -> presume(action.withoutAlternative(), undecided)));
             if (undecided.isEmpty()) {
-                then.accept(result);
+                callback.accept(result);
                 return;
             }
             var _ = plugin.authorize(context, key, List.copyOf(undecided), audited)
                     .thenAccept(results -> {
                         known.putAll(results);
-                        context.shard().execute(() -> run(audited, evaluation, then, callsLeft - 1));
+                        context.shard().execute(() -> run(audited, evaluation, callback, callsLeft - 1));
                     });
         } catch (RuntimeException e) {
             failed.accept(e);
         }
     }
 
-    private boolean presume(Right action, Set<Right> undecided) {
+    private boolean presume(AclAction action, Set<AclAction> undecided) {
         @Nullable Boolean granted = known.get(action);
         if (granted == null) {
             undecided.add(action);
@@ -93,7 +93,7 @@ final class PluginDecisions implements Decisions {
 
     @Override
     public @Nullable List<String> describable(List<String> topics) {
-        return plugin.describable(context).among(topics, source());
+        return plugin.describable(context).filter(topics, source());
     }
 
     @Override
@@ -103,7 +103,7 @@ final class PluginDecisions implements Decisions {
 
     private DescribableTopics.Source source() {
         return new DescribableTopics.Source(
-                rights -> plugin.authorize(context, key, rights, false),
+                actions -> plugin.authorize(context, key, actions, false),
                 metadata.get(),
                 context.shard().nanoTime());
     }

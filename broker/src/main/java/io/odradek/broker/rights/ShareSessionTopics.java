@@ -26,7 +26,7 @@ final class ShareSessionTopics {
     private final LruMap<UUID, List<UUID>> sessions = new LruMap<>(SESSIONS_MAX);
 
     /** What handling {@code request} may look up; nothing for the requests of other APIs. */
-    List<Right> rightsFor(Request request, ClusterImage image) {
+    List<AclAction> actionsFor(Request request, ClusterImage image) {
         Stream<UUID> ids = switch (request) {
             case ShareFetchRequest fetch -> topics(fetch);
             case ShareAcknowledgeRequest acknowledge ->
@@ -34,7 +34,7 @@ final class ShareSessionTopics {
             default -> Stream.empty();
         };
         return ids.flatMap(id -> image.topic(id).stream())
-                .map(topic -> Operation.READ.topic(topic.name()))
+                .map(topic -> AclOperation.READ.topic(topic.name()))
                 .toList();
     }
 

@@ -15,7 +15,7 @@ final class JaasScanner {
     private static final Pattern LINE_END = Pattern.compile("[\r\n]");
 
     private final String text;
-    private int at;
+    private int position;
 
     JaasScanner(String text) {
         this.text = text;
@@ -23,13 +23,13 @@ final class JaasScanner {
 
     boolean atEnd() {
         skipBlanks("/");
-        return at == text.length();
+        return position == text.length();
     }
 
     /** Consumes {@code symbol} if it comes next. */
     boolean accept(char symbol) {
-        boolean found = !atEnd() && text.charAt(at) == symbol;
-        at += found ? 1 : 0;
+        boolean found = !atEnd() && text.charAt(position) == symbol;
+        position += found ? 1 : 0;
         return found;
     }
 
@@ -44,12 +44,12 @@ final class JaasScanner {
         if (atQuote()) {
             return quoted();
         }
-        int start = at;
+        int start = position;
         String word = take(WORD);
         if (!word.isEmpty() && atClosedComment()) {
             return word;
         }
-        at = start;
+        position = start;
         String value = take(VALUE);
         if (value.isEmpty()) {
             throw new IllegalArgumentException("an option has no value");
@@ -58,20 +58,20 @@ final class JaasScanner {
     }
 
     private boolean atClosedComment() {
-        return (text.startsWith("/*", at) && text.indexOf("*/", at + 2) >= 0)
-                || (text.startsWith("//", at) && lineEnd() < text.length());
+        return (text.startsWith("/*", position) && text.indexOf("*/", position + 2) >= 0)
+                || (text.startsWith("//", position) && lineEnd() < text.length());
     }
 
     private void skipBlanks(String lineComment) {
-        while (at < text.length()) {
-            char c = text.charAt(at);
+        while (position < text.length()) {
+            char c = text.charAt(position);
             if (c <= ' ' || c == '\uFEFF') {
-                at++;
-            } else if (text.startsWith("/*", at)) {
-                int end = text.indexOf("*/", at + 2);
-                at = end < 0 ? text.length() : end + 2;
-            } else if (text.startsWith(lineComment, at)) {
-                at = lineEnd();
+                position++;
+            } else if (text.startsWith("/*", position)) {
+                int end = text.indexOf("*/", position + 2);
+                position = end < 0 ? text.length() : end + 2;
+            } else if (text.startsWith(lineComment, position)) {
+                position = lineEnd();
             } else {
                 return;
             }
@@ -80,31 +80,31 @@ final class JaasScanner {
 
     private int lineEnd() {
         Matcher end = LINE_END.matcher(text);
-        return end.find(at) ? end.start() : text.length();
+        return end.find(position) ? end.start() : text.length();
     }
 
     private String take(Pattern token) {
-        Matcher match = token.matcher(text).region(at, text.length());
+        Matcher match = token.matcher(text).region(position, text.length());
         if (!match.lookingAt()) {
             return "";
         }
-        at = match.end();
+        position = match.end();
         return match.group();
     }
 
     private boolean atQuote() {
-        return text.startsWith("\"", at) || text.startsWith("'", at);
+        return text.startsWith("\"", position) || text.startsWith("'", position);
     }
 
     private String quoted() {
-        char quote = text.charAt(at++);
+        char quote = text.charAt(position++);
         StringBuilder value = new StringBuilder();
-        while (at < text.length()) {
-            char c = text.charAt(at++);
+        while (position < text.length()) {
+            char c = text.charAt(position++);
             if (c == quote) {
                 return value.toString();
             }
-            value.append(c == '\\' && at < text.length() ? escaped() : c);
+            value.append(c == '\\' && position < text.length() ? escaped() : c);
         }
         throw new IllegalArgumentException("a closing quote is missing");
     }
@@ -114,7 +114,7 @@ final class JaasScanner {
         if (!octal.isEmpty()) {
             return (char) Integer.parseInt(octal, 8);
         }
-        char c = text.charAt(at++);
+        char c = text.charAt(position++);
         int known = "abfnrtv".indexOf(c);
         return known < 0 ? c : "\007\b\f\n\r\t\013".charAt(known);
     }

@@ -16,11 +16,11 @@ public final class KerberosLogin implements SaslLogin {
     private final RefreshingCredential<Subject> ticket;
     private final String service;
     private final String user;
-    private final BlockingSteps steps;
+    private final BlockingAuthExecutor steps;
 
     /** @param service the first component of the other nodes' principals */
     public KerberosLogin(
-            RefreshingCredential<Subject> ticket, String service, KerberosRules rules, BlockingSteps steps) {
+            RefreshingCredential<Subject> ticket, String service, KerberosPrincipalMapper rules, BlockingAuthExecutor steps) {
         String principal = KerberosTickets.principal(ticket.current());
         this.ticket = ticket;
         this.service = service;
@@ -54,28 +54,28 @@ public final class KerberosLogin implements SaslLogin {
         }
 
         @Override
-        public ByteString first() throws RefusedException {
+        public ByteString first() throws LoginFailedException {
             return next(ByteString.EMPTY).orElseThrow();
         }
 
         @Override
-        public Optional<ByteString> next(ByteString answer) throws RefusedException {
+        public Optional<ByteString> next(ByteString challenge) throws LoginFailedException {
             try {
-                return Subject.callAs(subject, () -> evaluate(answer));
+                return Subject.callAs(subject, () -> evaluate(challenge));
             } catch (CompletionException e) {
-                throw new RefusedException(
-                        "the Kerberos login to %s/%s failed: %s".formatted(service, host, Failures.describe(e)));
+                throw new LoginFailedException(
+                        "the Kerberos login to %s/%s failed: %s".formatted(service, host, AuthFailureMessages.describe(e)));
             }
         }
 
-        private Optional<ByteString> evaluate(ByteString answer) throws SaslException {
+        private Optional<ByteString> evaluate(ByteString challenge) throws SaslException {
             SaslClient current = client == null ? newClient() : client;
             client = current;
             if (current.isComplete()) {
                 current.dispose();
                 return Optional.empty();
             }
-            byte @Nullable [] response = current.evaluateChallenge(answer.toByteArray());
+            byte @Nullable [] response = current.evaluateChallenge(challenge.toByteArray());
             return Optional.of(response == null ? ByteString.EMPTY : ByteString.copyFrom(response));
         }
 
@@ -90,8 +90,8 @@ public final class KerberosLogin implements SaslLogin {
         }
 
         @Override
-        public CompletableFuture<Optional<ByteString>> nextAsync(ByteString answer) {
-            return steps.run(() -> next(answer));
+        public CompletableFuture<Optional<ByteString>> nextAsync(ByteString challenge) {
+            return steps.run(() -> next(challenge));
         }
     }
 }

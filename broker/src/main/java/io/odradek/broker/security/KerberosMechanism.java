@@ -32,14 +32,14 @@ public final class KerberosMechanism implements SaslMechanism {
     private final String service;
     private final @Nullable String host;
     private final Function<String, Optional<String>> users;
-    private final BlockingSteps steps;
+    private final BlockingAuthExecutor steps;
 
     /**
      * @param subject has the service principal and its keytab
      * @param users maps a client's principal to its user; empty refuses the client
      * @throws SaslException if {@code subject} cannot accept tickets
      */
-    public KerberosMechanism(Subject subject, Function<String, Optional<String>> users, BlockingSteps steps)
+    public KerberosMechanism(Subject subject, Function<String, Optional<String>> users, BlockingAuthExecutor steps)
             throws SaslException {
         Matcher name = SERVICE.matcher(KerberosTickets.principal(subject));
         if (!name.matches()) {
@@ -91,33 +91,33 @@ public final class KerberosMechanism implements SaslMechanism {
         private volatile String principal = "";
 
         @Override
-        public CompletableFuture<Turn> nextAsync(ByteString message) {
-            return steps.run(() -> next(message)).exceptionally(e -> new Turn.Postponed(Failures.describe(e)));
+        public CompletableFuture<SaslResult> nextAsync(ByteString message) {
+            return steps.run(() -> next(message)).exceptionally(e -> new SaslResult.Deferred(AuthFailureMessages.describe(e)));
         }
 
         @Override
-        public Turn next(ByteString message) {
+        public SaslResult next(ByteString message) {
             try {
                 return Subject.callAs(subject, () -> evaluate(message));
             } catch (CompletionException e) {
-                String why = Failures.describe(e);
-                return TRANSIENT.matcher(why).find() ? new Turn.Postponed(why) : new Turn.Refused(why);
+                String reason = AuthFailureMessages.describe(e);
+                return TRANSIENT.matcher(reason).find() ? new SaslResult.Deferred(reason) : new SaslResult.Rejected(reason);
             }
         }
 
-        private Turn evaluate(ByteString message) throws SaslException {
+        private SaslResult evaluate(ByteString message) throws SaslException {
             SaslServer current = server == null ? newServer() : server;
             server = current;
             byte @Nullable [] challenge = current.evaluateResponse(message.toByteArray());
             ByteString reply = challenge == null ? ByteString.EMPTY : ByteString.copyFrom(challenge);
             if (!current.isComplete()) {
-                return new Turn.Challenge(reply);
+                return new SaslResult.Challenge(reply);
             }
             principal = current.getAuthorizationID();
             return users.apply(principal)
-                    .<Turn>map(user -> new Turn.Accepted(reply, user))
-                    .orElseGet(() -> new Turn.Refused("sasl.kerberos.principal.to.local.rules maps '%s' to no user"
-                            .formatted(ConfigKey.shown(principal))));
+                    .<SaslResult>map(user -> new SaslResult.Accepted(reply, user))
+                    .orElseGet(() -> new SaslResult.Rejected("sasl.kerberos.principal.to.local.rules maps '%s' to no user"
+                            .formatted(ConfigKey.displayValue(principal))));
         }
 
         @Override

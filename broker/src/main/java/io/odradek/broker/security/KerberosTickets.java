@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * @param modules Krb5LoginModule entries only
  * @param kinit the command that renews a ticket cache
  */
-public record KerberosTickets(List<JaasLine> modules, String kinit) implements RefreshingCredential.Source<Subject> {
+public record KerberosTickets(List<JaasEntry> modules, String kinit) implements RefreshingCredential.Source<Subject> {
     private static final Logger LOG = LoggerFactory.getLogger(KerberosTickets.class);
     private static final long KINIT_SECONDS = 30;
 
@@ -33,14 +33,14 @@ public record KerberosTickets(List<JaasLine> modules, String kinit) implements R
         Configuration configuration = new Configuration() {
             @Override
             public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
-                return modules.stream().map(JaasLine::toEntry).toArray(AppConfigurationEntry[]::new);
+                return modules.stream().map(JaasEntry::toEntry).toArray(AppConfigurationEntry[]::new);
             }
         };
         Subject subject = new Subject();
         try {
             new LoginContext("KafkaServer", subject, KerberosTickets::refusePrompt, configuration).login();
         } catch (LoginException e) {
-            throw new RejectedCredentialsException(Failures.describe(e));
+            throw new RejectedCredentialsException(AuthFailureMessages.describe(e));
         }
         if (subject.getPrincipals(KerberosPrincipal.class).isEmpty()) {
             throw new RejectedCredentialsException("the JAAS option principal must name one principal");
@@ -81,7 +81,7 @@ public record KerberosTickets(List<JaasLine> modules, String kinit) implements R
                 process.destroyForcibly();
             }
         } catch (IOException e) {
-            LOG.warn("Failed to renew the Kerberos ticket cache with {} -R: {}", kinit, Failures.describe(e));
+            LOG.warn("Failed to renew the Kerberos ticket cache with {} -R: {}", kinit, AuthFailureMessages.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * A URL of an identity provider, or a file that stands in for it. Its methods block.
  *
- * @param where http, https or file
+ * @param uri http, https or file
  * @param tls null: the JDK's defaults
  */
 public record OAuthEndpoint(
-        URI where, Disk disk, @Nullable SSLSocketFactory tls, int connectTimeoutMs, int readTimeoutMs) {
+        URI uri, Disk disk, @Nullable SSLSocketFactory tls, int connectTimeoutMs, int readTimeoutMs) {
     private static final int BYTES_MAX = 1 << 20;
     private static final Set<Integer> RETRIABLE_CLIENT_ERRORS = Set.of(408, 429);
 
     public boolean isFile() {
-        return "file".equalsIgnoreCase(where.getScheme());
+        return "file".equalsIgnoreCase(uri.getScheme());
     }
 
     String get() throws IOException {
         if (!isFile()) {
             return body(connect());
         }
-        return WholeFile.read(disk, Path.of(where), BYTES_MAX)
+        return WholeFile.read(disk, Path.of(uri), BYTES_MAX)
                 .map(bytes -> trimmed(StandardCharsets.UTF_8.decode(bytes).toString()))
                 .orElseThrow(() -> new IOException("there is no such file"));
     }
@@ -54,7 +54,7 @@ public record OAuthEndpoint(
     }
 
     private HttpURLConnection connect() throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) where.toURL().openConnection();
+        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
         if (tls != null && connection instanceof HttpsURLConnection https) {
             https.setSSLSocketFactory(tls);
         }
@@ -93,6 +93,6 @@ public record OAuthEndpoint(
     /** The URL without user info and query, which may be secret. */
     @Override
     public String toString() {
-        return where.toString().replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "");
+        return uri.toString().replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "");
     }
 }

@@ -19,7 +19,7 @@ public record PlainLogin(String user, String password) implements SaslLogin {
             }
 
             @Override
-            public Optional<ByteString> next(ByteString answer) {
+            public Optional<ByteString> next(ByteString challenge) {
                 return Optional.empty();
             }
         };

@@ -26,7 +26,7 @@ public final class PlainMechanism implements SaslMechanism {
     }
 
     @Override
-    public String refusal() {
+    public String failureMessage() {
         return "Authentication failed: Invalid username or password";
     }
 
@@ -39,10 +39,10 @@ public final class PlainMechanism implements SaslMechanism {
         private String claimedUser = "";
 
         @Override
-        public Turn next(ByteString message) {
+        public SaslResult next(ByteString message) {
             String[] parts = message.toStringUtf8().split("\0", -1);
             claimedUser = parts.length == 3 ? parts[1] : "";
-            return answer(parts);
+            return authenticate(parts);
         }
 
         @Override
@@ -51,22 +51,22 @@ public final class PlainMechanism implements SaslMechanism {
         }
     }
 
-    private Turn answer(String[] parts) {
+    private SaslResult authenticate(String[] parts) {
         if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
-            return new Turn.Refused("it sent something else than a name and a password");
+            return new SaslResult.Rejected("it sent something else than a name and a password");
         }
         String user = parts[1];
         if (!parts[0].isEmpty() && !parts[0].equals(user)) {
-            return new Turn.Refused(
-                    "user '%s' wants to act for '%s'".formatted(ConfigKey.shown(user), ConfigKey.shown(parts[0])));
+            return new SaslResult.Rejected(
+                    "user '%s' wants to act for '%s'".formatted(ConfigKey.displayValue(user), ConfigKey.displayValue(parts[0])));
         }
         @Nullable String password = passwords.get(user);
         if (password == null) {
-            return new Turn.Refused("there is no user '%s'".formatted(ConfigKey.shown(user)));
+            return new SaslResult.Rejected("there is no user '%s'".formatted(ConfigKey.displayValue(user)));
         }
         return MessageDigest.isEqual(utf8(password), utf8(parts[2]))
-                ? new Turn.Accepted(ByteString.EMPTY, user, Long.MAX_VALUE)
-                : new Turn.Refused("the password of user '%s' is another".formatted(ConfigKey.shown(user)));
+                ? new SaslResult.Accepted(ByteString.EMPTY, user, Long.MAX_VALUE)
+                : new SaslResult.Rejected("the password of user '%s' is another".formatted(ConfigKey.displayValue(user)));
     }
 
     private static byte[] utf8(String text) {

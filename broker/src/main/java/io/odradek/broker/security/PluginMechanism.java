@@ -24,28 +24,28 @@ public record PluginMechanism(String name, SaslServerPlugin plugin) implements S
         }
 
         @Override
-        public Turn next(ByteString message) {
+        public SaslResult next(ByteString message) {
             return nextAsync(message).join();
         }
 
         @Override
-        public CompletableFuture<Turn> nextAsync(ByteString message) {
+        public CompletableFuture<SaslResult> nextAsync(ByteString message) {
             return CompletableFuture.completedFuture(message.toByteArray())
                     .thenCompose(exchange::evaluate)
-                    .thenApply(this::turn)
-                    .exceptionally(e -> new Turn.Refused("the callback handler failed: " + Failures.describe(e)));
+                    .thenApply(this::toResult)
+                    .exceptionally(e -> new SaslResult.Rejected("the callback handler failed: " + AuthFailureMessages.describe(e)));
         }
 
-        private Turn turn(Step step) {
+        private SaslResult toResult(Step step) {
             last = step;
             return switch (step) {
-                case Step.Challenge challenge -> new Turn.Challenge(ByteString.copyFrom(challenge.message()));
+                case Step.Challenge challenge -> new SaslResult.Challenge(ByteString.copyFrom(challenge.message()));
                 case Step.Accepted accepted ->
-                    new Turn.Accepted(
+                    new SaslResult.Accepted(
                             ByteString.copyFrom(accepted.message()),
                             accepted.identity().authorizationId(),
                             accepted.expiresAtMs());
-                case Step.Refused refused -> new Turn.Refused(Failures.oneLine(refused.reason()));
+                case Step.Refused rejected -> new SaslResult.Rejected(AuthFailureMessages.oneLine(rejected.reason()));
             };
         }
 
@@ -61,7 +61,7 @@ public record PluginMechanism(String name, SaslServerPlugin plugin) implements S
 
         @Override
         public Optional<String> errorMessage() {
-            return last instanceof Step.Refused refused ? Optional.of(refused.clientMessage()) : Optional.empty();
+            return last instanceof Step.Refused rejected ? Optional.of(rejected.clientMessage()) : Optional.empty();
         }
     }
 }

@@ -78,7 +78,7 @@ public final class RefreshingCredential<T> {
                 backoffMs = 0;
             } catch (IOException | RuntimeException e) {
                 if (backoffMs == 0 && !Thread.currentThread().isInterrupted()) {
-                    LOG.warn("Failed to refresh {}; retrying: {}", source.name(), Failures.describe(e));
+                    LOG.warn("Failed to refresh {}; retrying: {}", source.name(), AuthFailureMessages.describe(e));
                 }
                 backoffMs = Math.max(RefreshSchedule.FLOOR_MS, backoff.after(backoffMs));
             }

@@ -28,38 +28,38 @@ public interface SaslLogin {
     /** With one node, in turns that begin with this one's. Event loops use the asynchronous methods. */
     interface Conversation {
         /** May block. */
-        ByteString first() throws RefusedException;
+        ByteString first() throws LoginFailedException;
 
         /**
          * The next message; empty when the login is complete. May block.
          *
-         * @throws RefusedException when the other node is not the expected one
+         * @throws LoginFailedException when the other node is not the expected one
          */
-        Optional<ByteString> next(ByteString answer) throws RefusedException;
+        Optional<ByteString> next(ByteString challenge) throws LoginFailedException;
 
         /** {@link #first} without blocking; completes on any thread. */
         default CompletableFuture<ByteString> firstAsync() {
             try {
                 return CompletableFuture.completedFuture(first());
-            } catch (RefusedException e) {
+            } catch (LoginFailedException e) {
                 return CompletableFuture.failedFuture(e);
             }
         }
 
         /** {@link #next} without blocking; completes on any thread. */
-        default CompletableFuture<Optional<ByteString>> nextAsync(ByteString answer) {
+        default CompletableFuture<Optional<ByteString>> nextAsync(ByteString challenge) {
             try {
-                return CompletableFuture.completedFuture(next(answer));
-            } catch (RefusedException e) {
+                return CompletableFuture.completedFuture(next(challenge));
+            } catch (LoginFailedException e) {
                 return CompletableFuture.failedFuture(e);
             }
         }
     }
 
-    final class RefusedException extends Exception {
+    final class LoginFailedException extends Exception {
         private static final long serialVersionUID = 1;
 
-        RefusedException(String message) {
+        LoginFailedException(String message) {
             super(message);
         }
     }

@@ -13,20 +13,20 @@ public interface SaslMechanism {
     Conversation begin();
 
     /** What a client hears that is refused, as Apache Kafka words it: people search for that. */
-    default String refusal() {
+    default String failureMessage() {
         return "Authentication failed during authentication due to invalid credentials with SASL mechanism " + name();
     }
 
     /** With one client, in turns that begin with the client's. */
     interface Conversation {
         /** May block; event loops call {@link #nextAsync}. */
-        Turn next(ByteString message);
+        SaslResult next(ByteString message);
 
         /** Never blocks, and completes on any thread. Mechanisms that block override it. */
-        default CompletableFuture<Turn> nextAsync(ByteString message) {
+        default CompletableFuture<SaslResult> nextAsync(ByteString message) {
             return CompletableFuture.completedFuture(message)
                     .thenApply(this::next)
-                    .exceptionally(e -> new Turn.Refused("its message cannot be processed: " + Failures.describe(e)));
+                    .exceptionally(e -> new SaslResult.Rejected("its message cannot be processed: " + AuthFailureMessages.describe(e)));
         }
 
         /** The unverified name that the client gave, for the audit log; empty if unknown. */
@@ -35,11 +35,11 @@ public interface SaslMechanism {
         }
 
         /** The reason, if the last challenge was an error report that the client has yet to acknowledge. */
-        default Optional<String> pendingRefusal() {
+        default Optional<String> pendingFailure() {
             return Optional.empty();
         }
 
-        /** The error for a refused client, if it is not the mechanism's {@link SaslMechanism#refusal}. */
+        /** The error for a refused client, if it is not the mechanism's {@link SaslMechanism#failureMessage}. */
         default Optional<String> errorMessage() {
             return Optional.empty();
         }
@@ -55,32 +55,32 @@ public interface SaslMechanism {
         }
     }
 
-    sealed interface Turn {
+    sealed interface SaslResult {
         /** The client has to answer. */
-        record Challenge(ByteString message) implements Turn {}
+        record Challenge(ByteString message) implements SaslResult {}
 
         /**
          * It is who it says.
          *
          * @param message the last one to it
-         * @param until when what it showed ends, in milliseconds since 1970; {@link Long#MAX_VALUE}: never
+         * @param expiryMs when what it showed ends, in milliseconds since 1970; {@link Long#MAX_VALUE}: never
          */
-        record Accepted(ByteString message, String user, long until) implements Turn {
+        record Accepted(ByteString message, String user, long expiryMs) implements SaslResult {
             public Accepted(ByteString message, String user) {
                 this(message, user, Long.MAX_VALUE);
             }
         }
 
         /**
-         * @param why for this broker's operator, to end a sentence; the client is not told
+         * @param reason for this broker's operator, to end a sentence; the client is not told
          */
-        record Refused(String why) implements Turn {}
+        record Rejected(String reason) implements SaslResult {}
 
         /**
          * It may be who it says, and should try again soon: a refusal would be the end for most clients.
          *
-         * @param why for this broker's operator, to end a sentence
+         * @param reason for this broker's operator, to end a sentence
          */
-        record Postponed(String why) implements Turn {}
+        record Deferred(String reason) implements SaslResult {}
     }
 }

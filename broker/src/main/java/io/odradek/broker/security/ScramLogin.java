@@ -85,39 +85,39 @@ public final class ScramLogin implements SaslLogin {
         }
 
         @Override
-        public Optional<ByteString> next(ByteString answer) throws RefusedException {
-            String text = answer.toStringUtf8();
+        public Optional<ByteString> next(ByteString serverMessage) throws LoginFailedException {
+            String text = serverMessage.toStringUtf8();
             if (expected == null) {
                 return Optional.of(ByteString.copyFromUtf8(prove(text)));
             }
             if (!text.equals(expected)) {
-                throw new RefusedException("it does not know the credential of user '%s' itself".formatted(user));
+                throw new LoginFailedException("it does not know the credential of user '%s' itself".formatted(user));
             }
             return Optional.empty();
         }
 
-        private String prove(String text) throws RefusedException {
+        private String prove(String text) throws LoginFailedException {
             Matcher challenge = CHALLENGE.matcher(text);
             String nonce = first.substring(first.indexOf(",r=") + 3);
             if (!challenge.matches()
                     || !challenge.group(1).startsWith(nonce)
                     || Integer.parseInt(challenge.group(3)) > ITERATIONS_MAX) {
-                throw new RefusedException("its answer is none of " + mechanism());
+                throw new LoginFailedException("its answer is none of " + mechanism());
             }
             ByteString key = salted(salt(challenge.group(2)), Integer.parseInt(challenge.group(3)));
             String last = "c=biws,r=" + challenge.group(1);
-            String said = first + "," + text + "," + last;
+            String authMessage = first + "," + text + "," + last;
             ByteString clientKey = hash.hmac(key, "Client Key");
-            ByteString proof = ScramHash.xor(clientKey, hash.hmac(hash.hash(clientKey), said));
-            expected = "v=" + ScramMechanism.base64(hash.hmac(hash.hmac(key, "Server Key"), said));
+            ByteString proof = ScramHash.xor(clientKey, hash.hmac(hash.hash(clientKey), authMessage));
+            expected = "v=" + ScramMechanism.base64(hash.hmac(hash.hmac(key, "Server Key"), authMessage));
             return last + ",p=" + ScramMechanism.base64(proof);
         }
 
-        private ByteString salt(String text) throws RefusedException {
+        private ByteString salt(String text) throws LoginFailedException {
             try {
                 return ByteString.copyFrom(Base64.getDecoder().decode(text));
             } catch (IllegalArgumentException e) {
-                throw new RefusedException("its answer is none of " + mechanism());
+                throw new LoginFailedException("its answer is none of " + mechanism());
             }
         }
     }

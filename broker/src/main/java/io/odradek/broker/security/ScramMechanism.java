@@ -28,13 +28,13 @@ public final class ScramMechanism implements SaslMechanism {
     private static final String BY_TOKEN = ",tokenauth=true,";
 
     /** Of users there are not: nobody shall learn here which there are. */
-    private static final int ITERATIONS_OF_NOBODY = 4096;
+    private static final int DECOY_ITERATIONS = 4096;
 
     private static final int SALT_BYTES = 16;
 
     private final ScramHash hash;
     private final Supplier<Map<ScramUser, ScramCredential>> credentials;
-    private final TokenLogins tokens;
+    private final DelegationTokenCredentials tokens;
     private final RandomGenerator random;
     private final ByteString secret;
 
@@ -45,7 +45,7 @@ public final class ScramMechanism implements SaslMechanism {
     public ScramMechanism(
             ScramHash hash,
             Supplier<Map<ScramUser, ScramCredential>> credentials,
-            TokenLogins tokens,
+            DelegationTokenCredentials tokens,
             RandomGenerator random) {
         this.hash = hash;
         this.credentials = credentials;
@@ -71,12 +71,12 @@ public final class ScramMechanism implements SaslMechanism {
     }
 
     private final class Exchange implements Conversation {
-        private @Nullable Challenged challenged;
+        private @Nullable ChallengeState challengeState;
         private boolean byToken;
 
         @Override
-        public Turn next(ByteString message) {
-            return challenged == null ? first(message.toStringUtf8()) : last(message.toStringUtf8(), challenged);
+        public SaslResult next(ByteString message) {
+            return challengeState == null ? first(message.toStringUtf8()) : last(message.toStringUtf8(), challengeState);
         }
 
         @Override
@@ -86,62 +86,62 @@ public final class ScramMechanism implements SaslMechanism {
 
         @Override
         public String claimedUser() {
-            return challenged == null ? "" : challenged.user;
+            return challengeState == null ? "" : challengeState.user;
         }
 
-        private Turn first(String message) {
+        private SaslResult first(String message) {
             Matcher first = FIRST.matcher(message);
             if (!first.matches()) {
-                return new Turn.Refused("its first message is none of " + name());
+                return new SaslResult.Rejected("its first message is none of " + name());
             }
             String user = first.group(4).replace("=2C", ",").replace("=3D", "=");
             if (first.group(2) != null
                     && !first.group(2).isEmpty()
                     && !first.group(2).equals(first.group(4))) {
-                return new Turn.Refused("user '%s' wants to act for '%s'"
-                        .formatted(ConfigKey.shown(user), ConfigKey.shown(first.group(2))));
+                return new SaslResult.Rejected("user '%s' wants to act for '%s'"
+                        .formatted(ConfigKey.displayValue(user), ConfigKey.displayValue(first.group(2))));
             }
             byToken = first.group(6) != null && (first.group(6) + ",").contains(BY_TOKEN);
-            @Nullable Known known = byToken ? token(user) : user(user);
-            ScramCredential credential = known != null ? known.credential : ofNobody(user);
+            @Nullable Account account = byToken ? token(user) : user(user);
+            ScramCredential credential = account != null ? account.credential : decoyCredential(user);
             String nonce = first.group(5) + base64(bytes(NONCE_BYTES));
-            String answer = "r=" + nonce + ",s=" + base64(credential.salt()) + ",i=" + credential.iterations();
-            challenged = new Challenged(user, known, credential, first.group(1), nonce, first.group(3) + "," + answer);
-            return new Turn.Challenge(ByteString.copyFromUtf8(answer));
+            String challenge = "r=" + nonce + ",s=" + base64(credential.salt()) + ",i=" + credential.iterations();
+            challengeState = new ChallengeState(user, account, credential, first.group(1), nonce, first.group(3) + "," + challenge);
+            return new SaslResult.Challenge(ByteString.copyFromUtf8(challenge));
         }
 
-        private Turn last(String message, Challenged by) {
+        private SaslResult last(String message, ChallengeState state) {
             Matcher last = FINAL.matcher(message);
             if (!last.matches()
-                    || !last.group(3).endsWith(by.nonce) // librdkafka before 2.6.1 puts its own before it once more.
-                    || !last.group(2).equals(base64(ByteString.copyFromUtf8(by.header)))) {
-                return new Turn.Refused(
-                        "the last message of user '%s' does not follow its first".formatted(ConfigKey.shown(by.user)));
+                    || !last.group(3).endsWith(state.nonce) // librdkafka before 2.6.1 puts its own before it once more.
+                    || !last.group(2).equals(base64(ByteString.copyFromUtf8(state.header)))) {
+                return new SaslResult.Rejected(
+                        "the last message of user '%s' does not follow its first".formatted(ConfigKey.displayValue(state.user)));
             }
-            String said = by.said + "," + last.group(1);
-            ByteString signature = hash.hmac(by.credential.storedKey(), said);
-            @Nullable Known known = by.known;
-            if (!isRight(last.group(4), signature, by.credential.storedKey()) || known == null) {
-                return new Turn.Refused(flaw(by).formatted(ConfigKey.shown(by.user)));
+            String authMessage = state.authMessage + "," + last.group(1);
+            ByteString signature = hash.hmac(state.credential.storedKey(), authMessage);
+            @Nullable Account account = state.account;
+            if (!isValidProof(last.group(4), signature, state.credential.storedKey()) || account == null) {
+                return new SaslResult.Rejected(failureReason(state).formatted(ConfigKey.displayValue(state.user)));
             }
-            return new Turn.Accepted(
-                    ByteString.copyFromUtf8("v=" + base64(hash.hmac(by.credential.serverKey(), said))),
-                    known.user,
-                    known.until);
+            return new SaslResult.Accepted(
+                    ByteString.copyFromUtf8("v=" + base64(hash.hmac(state.credential.serverKey(), authMessage))),
+                    account.user,
+                    account.expiryMs);
         }
 
-        private String flaw(Challenged by) {
+        private String failureReason(ChallengeState state) {
             if (byToken) {
-                return by.known == null
+                return state.account == null
                         ? "there is no valid delegation token '%s'"
                         : "what it showed for delegation token '%s' is not what this broker's delegation.token.secret.key makes of it";
             }
-            return by.known == null
+            return state.account == null
                     ? "there is no user '%s' with a credential for " + name()
                     : "the password of user '%s' is another";
         }
 
-        private boolean isRight(String proof, ByteString signature, ByteString storedKey) {
+        private boolean isValidProof(String proof, ByteString signature, ByteString storedKey) {
             ByteString given;
             try {
                 given = ByteString.copyFrom(Base64.getDecoder().decode(proof));
@@ -154,22 +154,22 @@ public final class ScramMechanism implements SaslMechanism {
         }
     }
 
-    private @Nullable Known user(String name) {
+    private @Nullable Account user(String name) {
         @Nullable ScramCredential credential = credentials.get().get(hash.user(name));
-        return credential == null ? null : new Known(name, credential, Long.MAX_VALUE);
+        return credential == null ? null : new Account(name, credential, Long.MAX_VALUE);
     }
 
-    private @Nullable Known token(String id) {
+    private @Nullable Account token(String id) {
         return tokens.find(id)
-                .map(token -> new Known(
+                .map(token -> new Account(
                         token.owner().name(), tokens.credential(hash, id), Math.min(token.maxMs(), token.expiryMs())))
                 .orElse(null);
     }
 
     /** The same each time, and right for no password. */
-    private ScramCredential ofNobody(String user) {
+    private ScramCredential decoyCredential(String user) {
         ByteString salt = hash.hmac(secret, user).substring(0, SALT_BYTES);
-        return new ScramCredential(salt, hash.hmac(secret, "stored " + user), secret, ITERATIONS_OF_NOBODY);
+        return new ScramCredential(salt, hash.hmac(secret, "stored " + user), secret, DECOY_ITERATIONS);
     }
 
     static String base64(ByteString bytes) {
@@ -178,18 +178,18 @@ public final class ScramMechanism implements SaslMechanism {
 
     /**
      * @param user whom the client acts for
-     * @param until as in {@link Turn.Accepted}
+     * @param expiryMs as in {@link SaslResult.Accepted}
      */
-    private record Known(String user, ScramCredential credential, long until) {}
+    private record Account(String user, ScramCredential credential, long expiryMs) {}
 
     /**
      * What the client has to answer.
      *
      * @param user the name that it gave, which may be a token's
-     * @param known null where nobody has that name
+     * @param account null where nobody has that name
      * @param header how its first message began
-     * @param said all so far that both sign
+     * @param authMessage all so far that both sign
      */
-    private record Challenged(
-            String user, @Nullable Known known, ScramCredential credential, String header, String nonce, String said) {}
+    private record ChallengeState(
+            String user, @Nullable Account account, ScramCredential credential, String header, String nonce, String authMessage) {}
 }

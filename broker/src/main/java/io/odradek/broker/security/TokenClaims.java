@@ -17,7 +17,7 @@ record TokenClaims(String user, Set<String> scope, long expiresAtMs) {
     /** The end of the year 9999, which keeps sums of milliseconds from overflowing. */
     private static final long SECONDS_MAX = 253_402_300_799L;
 
-    static TokenClaims validate(Map<String, Object> claims, BearerRules rules, long nowMs)
+    static TokenClaims validate(Map<String, Object> claims, JwtValidationRules rules, long nowMs)
             throws InvalidTokenException {
         long expiresAtMs = checkTimes(claims, rules.skewSeconds(), Math.floorDiv(nowMs, 1000)) * 1000;
         for (String name : List.of("iss", "sub", "jti")) {
@@ -27,12 +27,12 @@ record TokenClaims(String user, Set<String> scope, long expiresAtMs) {
         }
         if (!rules.issuer().isEmpty() && !rules.issuer().equals(claims.get("iss"))) {
             throw new InvalidTokenException("its iss claim, '%s', is not sasl.oauthbearer.expected.issuer"
-                    .formatted(ConfigKey.shown(String.valueOf(claims.get("iss")))));
+                    .formatted(ConfigKey.displayValue(String.valueOf(claims.get("iss")))));
         }
         if (!rules.audiences().isEmpty()
                 && strings("aud", claims.get("aud")).stream().noneMatch(rules.audiences()::contains)) {
             throw new InvalidTokenException("its aud claim, '%s', has none of sasl.oauthbearer.expected.audience"
-                    .formatted(ConfigKey.shown(String.valueOf(claims.get("aud")))));
+                    .formatted(ConfigKey.displayValue(String.valueOf(claims.get("aud")))));
         }
         if (!(claims.get(rules.userClaim()) instanceof String user)
                 || user.trim().isBlank()) {

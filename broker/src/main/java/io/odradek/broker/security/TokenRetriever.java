@@ -70,8 +70,8 @@ public record TokenRetriever(
         }
     }
 
-    private String request(Client as) throws IOException, ParseException {
-        Map<String, Object> response = JSONObjectUtils.parse(endpoint.post(as.authorization(), as.form()));
+    private String request(Client credentials) throws IOException, ParseException {
+        Map<String, Object> response = JSONObjectUtils.parse(endpoint.post(credentials.authorization(), credentials.form()));
         if (!(response.getOrDefault("access_token", response.get("id_token")) instanceof String token)) {
             throw new RejectedCredentialsException("its response has no access_token");
         }

@@ -49,13 +49,13 @@ final class TokenSignature {
                 .filter(each -> isNamedBy(header, each) && verifiesWith(header.getAlgorithm(), each))
                 .findFirst()
                 .orElseThrow(() -> new InvalidTokenException("no signing key has its kid and fits its alg "
-                        + ConfigKey.shown(header.getAlgorithm().getName())));
+                        + ConfigKey.displayValue(header.getAlgorithm().getName())));
         try {
             if (!isValid(token, key)) {
                 throw new InvalidTokenException("Invalid signature");
             }
         } catch (JOSEException | GeneralSecurityException e) {
-            throw new InvalidTokenException("its signature cannot be verified: " + Failures.describe(e));
+            throw new InvalidTokenException("its signature cannot be verified: " + AuthFailureMessages.describe(e));
         }
     }
 

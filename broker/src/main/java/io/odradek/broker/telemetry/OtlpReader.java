@@ -39,19 +39,19 @@ public final class OtlpReader {
 
     private interface Fields {
         /** Reads or skips the field that begins so. */
-        void take(int tag) throws IOException;
+        void read(int tag) throws IOException;
     }
 
     private record Sample(Map<String, String> labels, double value) {}
 
     private final CodedInputStream in;
-    private final List<Point> points = new ArrayList<>();
+    private final List<ClientDataPoint> points = new ArrayList<>();
 
     // Of the metric, the point and the label that are being read: their fields come in any order.
     private final List<Sample> samples = new ArrayList<>();
     private final Map<String, String> labels = new HashMap<>();
     private String name = "";
-    private boolean rises;
+    private boolean monotonic;
     private double value;
     private String key = "";
     private String label = "";
@@ -63,7 +63,7 @@ public final class OtlpReader {
     /**
      * @throws IOException when it is no such message
      */
-    public static List<Point> read(ByteBuffer bytes) throws IOException {
+    public static List<ClientDataPoint> read(ByteBuffer bytes) throws IOException {
         OtlpReader reader = new OtlpReader(bytes);
         reader.fields(reader.within(RESOURCES, reader.within(SCOPES, reader::ofScope)));
         return reader.points;
@@ -75,11 +75,11 @@ public final class OtlpReader {
             return;
         }
         name = "";
-        rises = false;
+        monotonic = false;
         samples.clear();
         message(this::ofMetric);
         for (Sample sample : samples) {
-            points.add(new Point(name, rises, sample.labels, sample.value));
+            points.add(new ClientDataPoint(name, monotonic, sample.labels, sample.value));
         }
     }
 
@@ -93,7 +93,7 @@ public final class OtlpReader {
 
     private void ofNumbers(int tag) throws IOException {
         if (tag == MONOTONIC) {
-            rises = in.readBool();
+            monotonic = in.readBool();
         } else if (tag == POINTS && points.size() + samples.size() < POINTS_MAX) {
             value = 0;
             labels.clear();
@@ -154,7 +154,7 @@ public final class OtlpReader {
 
     private void fields(Fields fields) throws IOException {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            fields.take(tag);
+            fields.read(tag);
         }
     }
 

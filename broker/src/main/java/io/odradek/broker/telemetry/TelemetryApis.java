@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
  * @param bytesMax {@code telemetry.max.bytes}
  * @param random thread-safe
  */
-public record TelemetryApis(Subscriptions subscriptions, ClientReports reports, int bytesMax, RandomGenerator random) {
+public record TelemetryApis(ClientMetricsSubscriptions subscriptions, ClientTelemetryStore reports, int bytesMax, RandomGenerator random) {
     public List<ApiHandler<?>> handlers() {
         return List.of(
                 new Handler<>(ApiKey.GET_TELEMETRY_SUBSCRIPTIONS, subscriptions, this::subscribe),
@@ -41,15 +41,15 @@ public record TelemetryApis(Subscriptions subscriptions, ClientReports reports, 
     GetTelemetrySubscriptionsResponse subscribe(RequestContext context, GetTelemetrySubscriptionsRequest request) {
         UUID instance =
                 request.clientInstanceId().equals(Uuids.ZERO) ? KafkaUuid.random(random) : request.clientInstanceId();
-        Subscriptions.Wanted wanted = subscriptions.of(context, instance);
+        ClientMetricsSubscriptions.RequestedMetrics requested = subscriptions.of(context, instance);
         // No codec, so nothing is unpacked on an event loop; and sums since the client's start, as Prometheus wants
         // them.
         return GetTelemetrySubscriptionsResponse.builder()
                 .clientInstanceId(instance)
-                .subscriptionId(wanted.id())
-                .pushIntervalMs(wanted.intervalMs())
+                .subscriptionId(requested.id())
+                .pushIntervalMs(requested.intervalMs())
                 .telemetryMaxBytes(bytesMax)
-                .requestedMetrics(wanted.prefixes())
+                .requestedMetrics(requested.prefixes())
                 .build();
     }
 
@@ -57,14 +57,14 @@ public record TelemetryApis(Subscriptions subscriptions, ClientReports reports, 
         if (request.clientInstanceId().equals(Uuids.ZERO)) {
             return ErrorCode.INVALID_REQUEST;
         }
-        Subscriptions.Wanted wanted = subscriptions.of(context, request.clientInstanceId());
-        var client = new ClientReports.Client(
-                ConfigKey.shown(context.principal()), ConfigKey.shown(context.clientId()), request.clientInstanceId());
+        ClientMetricsSubscriptions.RequestedMetrics requested = subscriptions.of(context, request.clientInstanceId());
+        var client = new ClientTelemetryStore.Client(
+                ConfigKey.displayValue(context.principal()), ConfigKey.displayValue(context.clientId()), request.clientInstanceId());
         long now = context.shard().nanoTime();
-        if (request.subscriptionId() != wanted.id()) {
+        if (request.subscriptionId() != requested.id()) {
             return ErrorCode.UNKNOWN_SUBSCRIPTION_ID;
         }
-        if (!request.terminating() && reports.isEarly(client, wanted.intervalMs(), now)) {
+        if (!request.terminating() && reports.isEarly(client, requested.intervalMs(), now)) {
             return ErrorCode.THROTTLING_QUOTA_EXCEEDED;
         }
         if (request.compressionType() != 0) {
@@ -74,13 +74,13 @@ public record TelemetryApis(Subscriptions subscriptions, ClientReports reports, 
             return ErrorCode.TELEMETRY_TOO_LARGE;
         }
         try {
-            if (!wanted.prefixes().isEmpty()) {
+            if (!requested.prefixes().isEmpty()) {
                 reports.put(
                         client,
                         OtlpReader.read(request.metrics()).stream()
-                                .filter(wanted::has)
+                                .filter(requested::includes)
                                 .toList(),
-                        wanted.intervalMs(),
+                        requested.intervalMs(),
                         now);
             }
             return ErrorCode.NONE;
@@ -90,7 +90,7 @@ public record TelemetryApis(Subscriptions subscriptions, ClientReports reports, 
     }
 
     private record Handler<Q extends Request>(
-            ApiKey key, Subscriptions subscriptions, BiFunction<RequestContext, Q, Response> answer)
+            ApiKey key, ClientMetricsSubscriptions subscriptions, BiFunction<RequestContext, Q, Response> respond)
             implements ApiHandler<Q> {
         @Override
         public short minVersion() {
@@ -103,13 +103,13 @@ public record TelemetryApis(Subscriptions subscriptions, ClientReports reports, 
         }
 
         @Override
-        public boolean isOffered() {
+        public boolean isAdvertised() {
             return subscriptions.any();
         }
 
         @Override
         public void handle(RequestContext context, Q request, Responder responder) {
-            responder.reply(answer.apply(context, request));
+            responder.reply(respond.apply(context, request));
         }
     }
 }

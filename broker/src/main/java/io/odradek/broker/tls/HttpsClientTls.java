@@ -63,13 +63,13 @@ public final class HttpsClientTls {
     }
 
     private TrustManager @Nullable [] trustManagers() throws IOException, GeneralSecurityException {
-        KeyFile file = file("ssl.truststore", option("ssl.truststore.certificates"));
-        if (!file.isGiven()) {
+        KeyStoreSource file = file("ssl.truststore", option("ssl.truststore.certificates"));
+        if (!file.isConfigured()) {
             return null;
         }
         KeyStore store = open(file);
         if (file.isPem()) {
-            for (X509Certificate certificate : Pem.certificates(file.read(disk))) {
+            for (X509Certificate certificate : PemParser.certificates(file.read(disk))) {
                 store.setCertificateEntry("ca-" + store.size(), certificate);
             }
         }
@@ -79,9 +79,9 @@ public final class HttpsClientTls {
     }
 
     private KeyManager @Nullable [] keyManagers() throws IOException, GeneralSecurityException {
-        KeyFile file = file(
+        KeyStoreSource file = file(
                 "ssl.keystore", (option("ssl.keystore.key") + "\n" + option("ssl.keystore.certificate.chain")).strip());
-        if (!file.isGiven()) {
+        if (!file.isConfigured()) {
             return null;
         }
         char[] password =
@@ -91,9 +91,9 @@ public final class HttpsClientTls {
             byte[] pem = file.read(disk);
             store.setKeyEntry(
                     "client",
-                    Pem.key(pem, option("ssl.key.password")),
+                    PemParser.key(pem, option("ssl.key.password")),
                     password,
-                    Pem.certificates(pem).toArray(X509Certificate[]::new));
+                    PemParser.certificates(pem).toArray(X509Certificate[]::new));
         }
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, password);
@@ -101,16 +101,16 @@ public final class HttpsClientTls {
     }
 
     /** For PEM, an empty store. */
-    private KeyStore open(KeyFile file) throws IOException, GeneralSecurityException {
+    private KeyStore open(KeyStoreSource file) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(file.isPem() ? "JKS" : file.type());
         store.load(
-                file.isPem() ? null : KeyFile.stream(file.read(disk)),
+                file.isPem() ? null : KeyStoreSource.stream(file.read(disk)),
                 file.password().isEmpty() ? null : file.password().toCharArray());
         return store;
     }
 
-    private KeyFile file(String prefix, String pem) {
-        return new KeyFile(
+    private KeyStoreSource file(String prefix, String pem) {
+        return new KeyStoreSource(
                 prefix + ".location",
                 options.getOrDefault(prefix + ".type", "JKS").strip().toUpperCase(Locale.ROOT),
                 option(prefix + ".location").strip(),

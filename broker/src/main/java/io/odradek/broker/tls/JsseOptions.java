@@ -29,7 +29,7 @@ public record JsseOptions(String protocol, String provider, String trustAlgorith
         } catch (NoSuchAlgorithmException e) {
             throw new TlsException(
                     "ssl.secure.random.implementation is '%s', which the JDK does not have; remove the key"
-                            .formatted(ConfigKey.shown(randomAlgorithm)),
+                            .formatted(ConfigKey.displayValue(randomAlgorithm)),
                     e);
         }
     }

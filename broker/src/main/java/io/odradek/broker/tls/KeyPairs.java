@@ -22,9 +22,9 @@ final class KeyPairs {
         }
     }
 
-    private static boolean matches(PrivateKey key, PublicKey published) throws GeneralSecurityException {
+    private static boolean matches(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
         if (key instanceof RSAKey own) {
-            return published instanceof RSAKey other && own.getModulus().equals(other.getModulus());
+            return publicKey instanceof RSAKey other && own.getModulus().equals(other.getModulus());
         }
         Signature signature = Signature.getInstance(
                 switch (key.getAlgorithm()) {
@@ -36,7 +36,7 @@ final class KeyPairs {
         signature.update(MESSAGE);
         byte[] signed = signature.sign();
         try {
-            signature.initVerify(published);
+            signature.initVerify(publicKey);
             signature.update(MESSAGE);
             return signature.verify(signed);
         } catch (InvalidKeyException | SignatureException e) {

@@ -35,7 +35,7 @@ final class Sha1Guard extends X509ExtendedKeyManager {
     }
 
     /** The key managers of a server on BoringSSL, guarded if {@code policy} asks for it. */
-    static KeyManagerFactory keyManagers(Keys keys, JdkPolicy policy) throws GeneralSecurityException, IOException {
+    static KeyManagerFactory keyManagers(KeyMaterial keys, JdkTlsPolicy policy) throws GeneralSecurityException, IOException {
         KeyManagerFactory plain = KeyManagerFactory.getInstance("SunX509");
         plain.init(keys.inMemoryStore(), new char[0]);
         if (!policy.disablesSha1Signatures()) {

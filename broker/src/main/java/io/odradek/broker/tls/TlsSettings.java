@@ -8,18 +8,18 @@ import java.util.List;
  *
  * @param keyPassword of the private key, where it has another one than its file
  * @param trust whoever the JDK trusts where it is not given
- * @param checksHosts whether another broker's certificate must be for the host that it is reached at
+ * @param verifiesHostNames whether another broker's certificate must be for the host that it is reached at
  * @param accepts whether this node opens the listener; otherwise it only connects to it
  */
 public record TlsSettings(
-        KeyFile keys,
+        KeyStoreSource keys,
         String keyPassword,
-        KeyFile trust,
+        KeyStoreSource trust,
         ClientAuth clientAuth,
         List<String> protocols,
         List<String> suites,
-        PrincipalRules rules,
-        boolean checksHosts,
+        SslPrincipalMapper rules,
+        boolean verifiesHostNames,
         JsseOptions jsse,
         boolean accepts) {
 
@@ -30,18 +30,18 @@ public record TlsSettings(
 
     /** A node that only connects, and is not asked for a certificate, needs no keystore. */
     boolean needsKeystore() {
-        return accepts || asksForCertificates();
+        return accepts || requiresClientAuth();
     }
 
-    boolean asksForCertificates() {
+    boolean requiresClientAuth() {
         return clientAuth == ClientAuth.REQUIRE;
     }
 
     /**
      * @throws TlsException when no handshake could succeed
      */
-    Offer offer() throws TlsException {
-        return Offer.of(protocols, suites, JdkPolicy.ofThisJvm());
+    TlsCipherPolicy cipherPolicy() throws TlsException {
+        return TlsCipherPolicy.of(protocols, suites, JdkTlsPolicy.ofThisJvm());
     }
 
     /** Nothing of it is for logs. */

@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetWaiters<T> {
     private record Entry<T>(long offset, T waiter) {}
 
-    private final ArrayDeque<Entry<T>> line = new ArrayDeque<>(0);
+    private final ArrayDeque<Entry<T>> queue = new ArrayDeque<>(0);
 
     /**
      * Waits until {@code offset} is reached. Behind a waiter for a later offset it waits for that
      * one: a repeated batch may be acknowledged late, never early.
      */
     public void add(long offset, T waiter) {
-        @Nullable Entry<T> last = line.peekLast();
-        line.add(new Entry<>(last == null ? offset : Math.max(offset, last.offset), waiter));
+        @Nullable Entry<T> last = queue.peekLast();
+        queue.add(new Entry<>(last == null ? offset : Math.max(offset, last.offset), waiter));
     }
 
     /** Takes out every waiter for an offset up to {@code reached}, in order. */
     public void release(long reached, Consumer<T> released) {
-        for (Entry<T> head = line.peek(); head != null && head.offset <= reached; head = line.peek()) {
-            line.poll();
+        for (Entry<T> head = queue.peek(); head != null && head.offset <= reached; head = queue.peek()) {
+            queue.poll();
             released.accept(head.waiter);
         }
     }
@@ -38,10 +38,10 @@ public final class OffsetWaiters<T> {
     }
 
     public boolean isEmpty() {
-        return line.isEmpty();
+        return queue.isEmpty();
     }
 
     public int size() {
-        return line.size();
+        return queue.size();
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ApiVersionsHandlerTest {
-    private final MetadataView view = Images.view(Images.image(List.of(), List.of()));
+    private final MetadataView view = TestImages.view(TestImages.image(List.of(), List.of()));
     private final ApiVersionsHandler handler = new ApiVersionsHandler(view, "cluster", 1, List.of(new Produce()));
 
     /** Serves what the real one does. */
@@ -47,56 +47,56 @@ final class ApiVersionsHandlerTest {
                 .clientSoftwareVersion("4.4.0");
     }
 
-    private ApiVersionsResponse ask(int version, ApiVersionsRequest request) {
-        return Ask.now(handler, version, request, ApiVersionsResponse.class);
+    private ApiVersionsResponse send(int version, ApiVersionsRequest request) {
+        return HandlerCall.now(handler, version, request, ApiVersionsResponse.class);
     }
 
     @Test
-    void listsWhatIsServed() {
+    void listsSupportedApis() {
         assertEquals(
                 List.of(
                         new ApiVersion(ApiKey.PRODUCE.id(), (short) 0, (short) 13),
                         new ApiVersion(ApiKey.API_VERSIONS.id(), (short) 0, (short) 5)),
-                ask(4, request().build()).apiKeys());
+                send(4, request().build()).apiKeys());
     }
 
     @Test
-    void tellsTheFeaturesInForceAndThoseItCouldDo() {
-        ApiVersionsResponse answer = ask(4, request().build());
-        assertEquals(10, answer.finalizedFeaturesEpoch());
-        assertTrue(answer.finalizedFeatures().stream()
+    void returnsFinalizedAndSupportedFeatures() {
+        ApiVersionsResponse response = send(4, request().build());
+        assertEquals(10, response.finalizedFeaturesEpoch());
+        assertTrue(response.finalizedFeatures().stream()
                 .anyMatch(f -> f.name().equals("metadata.version") && f.maxVersionLevel() == 33));
-        assertTrue(answer.supportedFeatures().stream().anyMatch(f -> f.minVersion() == 0));
+        assertTrue(response.supportedFeatures().stream().anyMatch(f -> f.minVersion() == 0));
         assertTrue(
-                ask(3, request().build()).supportedFeatures().stream().noneMatch(f -> f.minVersion() == 0),
+                send(3, request().build()).supportedFeatures().stream().noneMatch(f -> f.minVersion() == 0),
                 "version 3 clients reject a minimum of 0");
     }
 
     @Test
-    void aClientThatTakesUsForAnotherNodeOrClusterIsSentAway() {
-        for (ApiVersionsRequest misled : List.of(
+    void misroutedClientMustRebootstrap() {
+        for (ApiVersionsRequest misrouted : List.of(
                 request().clusterId("other").build(),
                 request().clusterId("cluster").nodeId(2).build())) {
-            assertEquals(ErrorCode.REBOOTSTRAP_REQUIRED.code(), ask(5, misled).errorCode());
+            assertEquals(ErrorCode.REBOOTSTRAP_REQUIRED.code(), send(5, misrouted).errorCode());
         }
-        assertEquals(0, ask(5, request().clusterId("cluster").nodeId(1).build()).errorCode());
+        assertEquals(0, send(5, request().clusterId("cluster").nodeId(1).build()).errorCode());
     }
 
     @Test
-    void aClientWithoutAProperNameIsRefusedFromVersionThreeOn() {
+    void invalidSoftwareNameIsRejectedFromVersionThree() {
         ApiVersionsRequest nameless = ApiVersionsRequest.builder()
                 .clientSoftwareName("no spaces")
                 .clientSoftwareVersion("1")
                 .build();
-        assertEquals(ErrorCode.INVALID_REQUEST.code(), ask(3, nameless).errorCode());
-        assertEquals(0, ask(2, ApiVersionsRequest.builder().build()).errorCode());
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), send(3, nameless).errorCode());
+        assertEquals(0, send(2, ApiVersionsRequest.builder().build()).errorCode());
     }
 
     @Test
-    void aRequestFromTheFutureIsAnsweredInVersionZeroWithWhatWeSpeak() {
-        ApiVersionsResponse answer = (ApiVersionsResponse)
-                Ask.overTheWire(handler.unsupportedVersion().orElseThrow(), 0);
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), answer.errorCode());
-        assertEquals(List.of(new ApiVersion(ApiKey.API_VERSIONS.id(), (short) 0, (short) 5)), answer.apiKeys());
+    void unsupportedVersionGetsVersionZeroResponseWithSupportedRange() {
+        ApiVersionsResponse response = (ApiVersionsResponse)
+                HandlerCall.roundTrip(handler.unsupportedVersion().orElseThrow(), 0);
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), response.errorCode());
+        assertEquals(List.of(new ApiVersion(ApiKey.API_VERSIONS.id(), (short) 0, (short) 5)), response.apiKeys());
     }
 }

@@ -20,21 +20,21 @@ final class DescribeTopicPartitionsHandlerTest {
     private static PartitionImage[] partitions(int count) {
         PartitionImage[] all = new PartitionImage[count];
         for (int i = 0; i < count; i++) {
-            all[i] = Images.partition(i, 1, 1);
+            all[i] = TestImages.partition(i, 1, 1);
         }
         return all;
     }
 
-    private final MetadataView view = Images.view(Images.image(
-            List.of(Images.broker(1, false, "PLAINTEXT")),
+    private final MetadataView view = TestImages.view(TestImages.image(
+            List.of(TestImages.broker(1, false, "PLAINTEXT")),
             List.of(
-                    Images.topic("b", partitions(3)),
-                    Images.topic("a", partitions(5)),
-                    Images.topic("c", partitions(1)))));
+                    TestImages.topic("b", partitions(3)),
+                    TestImages.topic("a", partitions(5)),
+                    TestImages.topic("c", partitions(1)))));
     private final DescribeTopicPartitionsHandler handler = new DescribeTopicPartitionsHandler(view, 4);
 
-    private DescribeTopicPartitionsResponse ask(List<String> topics, int limit, @Nullable Cursor cursor) {
-        return Ask.now(
+    private DescribeTopicPartitionsResponse send(List<String> topics, int limit, @Nullable Cursor cursor) {
+        return HandlerCall.now(
                 handler,
                 0,
                 new DescribeTopicPartitionsRequest(
@@ -46,7 +46,7 @@ final class DescribeTopicPartitionsHandlerTest {
         List<String> seen = new ArrayList<>();
         @Nullable Cursor cursor = null;
         do {
-            DescribeTopicPartitionsResponse page = ask(topics, limit, cursor);
+            DescribeTopicPartitionsResponse page = send(topics, limit, cursor);
             int count = 0;
             for (var topic : page.topics()) {
                 for (var partition : topic.partitions()) {
@@ -71,24 +71,24 @@ final class DescribeTopicPartitionsHandlerTest {
     }
 
     @Test
-    void unknownAndIllegalTopicsAreToldAsSuch() {
-        DescribeTopicPartitionsResponse answer = ask(List.of("a b", "nope"), 100, null);
+    void unknownAndInvalidTopicsGetTheirOwnErrors() {
+        DescribeTopicPartitionsResponse response = send(List.of("a b", "nope"), 100, null);
         assertEquals(
-                ErrorCode.INVALID_TOPIC_EXCEPTION.code(), answer.topics().get(0).errorCode());
+                ErrorCode.INVALID_TOPIC_EXCEPTION.code(), response.topics().get(0).errorCode());
         assertEquals(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
-                answer.topics().get(1).errorCode());
-        assertNull(answer.nextCursor());
+                response.topics().get(1).errorCode());
+        assertNull(response.nextCursor());
     }
 
     @Test
-    void aCursorBeyondTheEndOrOnADeletedTopicGoesOnBehindIt() {
-        DescribeTopicPartitionsResponse answer = ask(List.of(), 100, new Cursor("aa", 7));
-        assertEquals("b", answer.topics().getFirst().name());
-        assertEquals(0, answer.topics().getFirst().partitions().getFirst().partitionIndex());
-        assertTrue(ask(List.of(), 100, new Cursor("zz", 0)).topics().isEmpty());
+    void cursorPastTheEndOrOnDeletedTopicResumesAfterIt() {
+        DescribeTopicPartitionsResponse response = send(List.of(), 100, new Cursor("aa", 7));
+        assertEquals("b", response.topics().getFirst().name());
+        assertEquals(0, response.topics().getFirst().partitions().getFirst().partitionIndex());
+        assertTrue(send(List.of(), 100, new Cursor("zz", 0)).topics().isEmpty());
         assertEquals(
                 ErrorCode.INVALID_REQUEST.code(),
-                ask(List.of("c"), 100, new Cursor("c", -3)).topics().getFirst().errorCode());
+                send(List.of("c"), 100, new Cursor("c", -3)).topics().getFirst().errorCode());
     }
 }

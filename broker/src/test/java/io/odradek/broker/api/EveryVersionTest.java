@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.odradek.broker.api.group.GroupApis;
 import io.odradek.broker.api.share.ShareApis;
-import io.odradek.broker.api.share.ShareGroups;
+import io.odradek.broker.api.share.ShareGroupHandlers;
 import io.odradek.broker.api.streams.StreamsApis;
 import io.odradek.broker.api.txn.TransactionApis;
 import io.odradek.broker.config.BrokerConfig;
@@ -14,13 +14,13 @@ import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
 import io.odradek.broker.metadata.FakeTransport;
-import io.odradek.broker.metadata.ImageWaits;
+import io.odradek.broker.metadata.MetadataOffsetWaiters;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.metadata.RequestIds;
+import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.support.ManualShard;
-import io.odradek.broker.telemetry.ClientReports;
-import io.odradek.broker.telemetry.Subscriptions;
+import io.odradek.broker.telemetry.ClientTelemetryStore;
+import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.controller.image.TokenSecret;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -101,45 +101,45 @@ import org.junit.jupiter.api.Test;
  */
 final class EveryVersionTest {
     private static final UUID TOPIC =
-            Images.topic("t", Images.partition(0, 1, 1, 2)).id();
+            TestImages.topic("t", TestImages.partition(0, 1, 1, 2)).id();
 
     private final ManualShard shard = new ManualShard();
-    private final MetadataView view = Images.view(Images.withStreamsGroups(Images.image(
-            List.of(Images.broker(1, false, "PLAINTEXT"), Images.broker(2, true, "PLAINTEXT")),
-            List.of(Images.topic("t", Images.partition(0, 1, 1, 2))))));
+    private final MetadataView view = TestImages.view(TestImages.withStreamsGroups(TestImages.image(
+            List.of(TestImages.broker(1, false, "PLAINTEXT"), TestImages.broker(2, true, "PLAINTEXT")),
+            List.of(TestImages.topic("t", TestImages.partition(0, 1, 1, 2))))));
     private final FakeTransport transport = new FakeTransport();
-    private final ImageWaits waits = new ImageWaits(shard, view);
-    private final RequestIds ids = new RequestIds(new UUID(7, 7));
-    private final Forwarder forwarder = new Forwarder(transport, waits, ids, 1000);
-    private final OneCoordinator groups = new OneCoordinator(view.current());
-    private final OneMachine<TransactionCoordinator> transactions = new OneMachine<>(
+    private final MetadataOffsetWaiters waits = new MetadataOffsetWaiters(shard, view);
+    private final RequestIdGenerator ids = new RequestIdGenerator(new UUID(7, 7));
+    private final ControllerForwarder forwarder = new ControllerForwarder(transport, waits, ids, 1000);
+    private final SingleGroupCoordinator groups = new SingleGroupCoordinator(view.current());
+    private final SingleStateMachineCoordinators<TransactionCoordinator> transactions = new SingleStateMachineCoordinators<>(
             new TransactionCoordinator(new TransactionSettings(900_000, 1000, 1000, 0), ReplyTo.of(_ -> {}, _ -> {})),
             view.current());
 
     private List<ApiHandler<?>> handlers() {
         BrokerConfig config = BrokerConfig.of(Map.of());
         List<ApiHandler<?>> all = new ArrayList<>();
-        all.addAll(AdminApis.handlers(forwarder, new FixedLevels(), 1));
+        all.addAll(AdminApis.handlers(forwarder, new FakeLogLevels(), 1));
         all.addAll(UnsupportedApis.handlers());
-        all.addAll(AccessApis.handlers(forwarder, view, true));
-        all.addAll(TokenApis.handlers(forwarder, view, TokenSecret.of("secret").orElseThrow()));
+        all.addAll(SecurityAdminApis.handlers(forwarder, view, true));
+        all.addAll(DelegationTokenHandlers.handlers(forwarder, view, TokenSecret.of("secret").orElseThrow()));
         all.addAll(GroupApis.handlers(groups, view, (_, then) -> then.accept(ErrorCode.NONE)));
-        all.addAll(ShareApis.ofGroups(new ShareGroups(groups), view));
-        all.addAll(StreamsApis.handlers(groups, view, new WantedTopics(forwarder)));
-        InternalTopics topics = new InternalTopics(forwarder);
-        InternalTopics.Plan offsets = new InternalTopics.Plan("__consumer_offsets", 50, 3, false, Map.of(), "key");
+        all.addAll(ShareApis.groupHandlers(new ShareGroupHandlers(groups), view));
+        all.addAll(StreamsApis.handlers(groups, view, new StreamsTopicCreator(forwarder)));
+        InternalTopicCreator topics = new InternalTopicCreator(forwarder);
+        InternalTopicCreator.TopicSpec offsets = new InternalTopicCreator.TopicSpec("__consumer_offsets", 50, 3, false, Map.of(), "key");
         all.add(new FindCoordinatorHandler(
                 view,
                 topics,
                 offsets,
-                new InternalTopics.Plan("__transaction_state", 50, 3, false, Map.of(), "key"),
-                new InternalTopics.Plan("__share_group_state", 50, 3, false, Map.of(), "key")));
+                new InternalTopicCreator.TopicSpec("__transaction_state", 50, 3, false, Map.of(), "key"),
+                new InternalTopicCreator.TopicSpec("__share_group_state", 50, 3, false, Map.of(), "key")));
         all.addAll(TransactionApis.handlers(
-                transactions, new ProducerIdBlocks(shard, transport, ids, 1, () -> 1L), view, topics, offsets));
-        all.add(new MetadataHandler(view, new AutoTopics(true, forwarder), 1));
+                transactions, new ProducerIdManager(shard, transport, ids, 1, () -> 1L), view, topics, offsets));
+        all.add(new MetadataHandler(view, new AutoTopicCreator(true, forwarder), 1));
         all.add(new DescribeClusterHandler(view, 1));
         all.add(new DescribeTopicPartitionsHandler(view, 100));
-        all.add(new DescribeConfigsHandler(view, TopicConfigs.ofBroker(config.given(), 1), new FixedLevels(), 1));
+        all.add(new DescribeConfigsHandler(view, TopicConfigs.ofBroker(config.given(), 1), new FakeLogLevels(), 1));
         all.add(new ListConfigResourcesHandler(view));
         all.add(new ApiVersionsHandler(view, "cluster", 1, List.copyOf(all)));
         return all;
@@ -147,8 +147,8 @@ final class EveryVersionTest {
 
     /** A request that asks for something, in the given version. */
     private static Request request(ApiKey key, int version) {
-        Map<ApiKey, Request> rich = new EnumMap<>(ApiKey.class);
-        rich.put(
+        Map<ApiKey, Request> samples = new EnumMap<>(ApiKey.class);
+        samples.put(
                 ApiKey.CREATE_TOPICS,
                 CreateTopicsRequest.builder()
                         .topics(List.of(CreateTopicsRequest.CreatableTopic.builder()
@@ -157,7 +157,7 @@ final class EveryVersionTest {
                                 .replicationFactor((short) 1)
                                 .build()))
                         .build());
-        rich.put(
+        samples.put(
                 ApiKey.DELETE_TOPICS,
                 version >= 6
                         ? DeleteTopicsRequest.builder()
@@ -166,7 +166,7 @@ final class EveryVersionTest {
                                         .build()))
                                 .build()
                         : DeleteTopicsRequest.builder().topicNames(List.of("t")).build());
-        rich.put(
+        samples.put(
                 ApiKey.METADATA,
                 MetadataRequest.builder()
                         .topics(List.of(
@@ -179,7 +179,7 @@ final class EveryVersionTest {
                         .includeClusterAuthorizedOperations(version >= 8 && version <= 10)
                         .includeTopicAuthorizedOperations(version >= 8)
                         .build());
-        rich.put(
+        samples.put(
                 ApiKey.DESCRIBE_CONFIGS,
                 DescribeConfigsRequest.builder()
                         .resources(List.of(
@@ -194,20 +194,20 @@ final class EveryVersionTest {
                         .includeSynonyms(version >= 1)
                         .includeDocumentation(version >= 3)
                         .build());
-        rich.put(
+        samples.put(
                 ApiKey.FIND_COORDINATOR,
                 version >= 4
                         ? FindCoordinatorRequest.builder()
                                 .coordinatorKeys(List.of("g"))
                                 .build()
                         : FindCoordinatorRequest.builder().key("g").build());
-        rich.put(
+        samples.put(
                 ApiKey.DESCRIBE_GROUPS,
                 DescribeGroupsRequest.builder().groups(List.of("g")).build());
-        rich.put(
+        samples.put(
                 ApiKey.DELETE_GROUPS,
                 DeleteGroupsRequest.builder().groupsNames(List.of("g")).build());
-        rich.put(
+        samples.put(
                 ApiKey.OFFSET_FETCH,
                 version >= 8
                         ? OffsetFetchRequest.builder()
@@ -220,25 +220,25 @@ final class EveryVersionTest {
                                 .groupId("g")
                                 .topics(List.of(new OffsetFetchRequest.OffsetFetchRequestTopic("t", List.of(0))))
                                 .build());
-        rich.put(
+        samples.put(
                 ApiKey.ELECT_LEADERS,
                 ElectLeadersRequest.builder().topicPartitions(null).build());
-        rich.put(
+        samples.put(
                 ApiKey.ADD_RAFT_VOTER,
                 AddRaftVoterRequest.builder().voterId(9).voterDirectoryId(TOPIC).build());
-        rich.put(
+        samples.put(
                 ApiKey.REMOVE_RAFT_VOTER,
                 RemoveRaftVoterRequest.builder()
                         .voterId(9)
                         .voterDirectoryId(TOPIC)
                         .build());
-        rich.put(
+        samples.put(
                 ApiKey.API_VERSIONS,
                 ApiVersionsRequest.builder()
                         .clientSoftwareName("test")
                         .clientSoftwareVersion("1.0")
                         .build());
-        Request request = rich.get(key);
+        Request request = samples.get(key);
         return request != null ? request : defaults(key, version);
     }
 
@@ -319,14 +319,14 @@ final class EveryVersionTest {
         };
     }
 
-    private <Q extends Request> void checkAnswers(ApiHandler<Q> handler) {
+    private <Q extends Request> void checkResponses(ApiHandler<Q> handler) {
         for (short v = handler.minVersion(); v <= handler.maxVersion(); v++) {
             @SuppressWarnings("unchecked") // made for this handler's key
             Q request = (Q) request(handler.key(), v);
-            Ask ask = Ask.of(handler, v, request);
-            if (!transport.forwardAnswers.isEmpty()) {
+            HandlerCall call = HandlerCall.of(handler, v, request);
+            if (!transport.forwardResponses.isEmpty()) {
                 transport
-                        .forwardAnswers
+                        .forwardResponses
                         .removeFirst()
                         .complete(ForwardResponse.newBuilder()
                                 .setErrorCode(ErrorCode.REQUEST_TIMED_OUT.code())
@@ -334,43 +334,43 @@ final class EveryVersionTest {
                                 .build());
             }
             shard.run();
-            ask.connection.advanceMs(1_000);
+            call.connection.advanceMs(1_000);
             groups.elapseMs(10_000);
-            assertEquals(1, ask.replies.size(), handler.key() + " version " + v);
-            Ask.overTheWire(ask.replies.getFirst(), v);
+            assertEquals(1, call.replies.size(), handler.key() + " version " + v);
+            HandlerCall.roundTrip(call.replies.getFirst(), v);
             Optional<Response> failure =
-                    handler.failure(Ask.context(v), request, ErrorCode.UNKNOWN_SERVER_ERROR, "why");
+                    handler.failure(HandlerCall.context(v), request, ErrorCode.UNKNOWN_SERVER_ERROR, "why");
             short version = v;
-            failure.ifPresent(response -> Ask.overTheWire(response, version));
-            requestMakesTheWayOverTheWire(request, v);
+            failure.ifPresent(response -> HandlerCall.roundTrip(response, version));
+            roundTripRequest(request, v);
         }
     }
 
-    private static void requestMakesTheWayOverTheWire(Request request, short version) {
+    private static void roundTripRequest(Request request, short version) {
         ByteBuffer bytes = ByteBuffer.allocate(request.size(version));
         request.write(new WireWriter(bytes), version);
         Messages.readRequest(request.apiKey(), new WireReader(bytes.flip()), version);
     }
 
     @Test
-    void everyAnswerCanBeWrittenInEveryVersion() {
-        handlers().forEach(this::checkAnswers);
+    void everyResponseSerializesInEveryVersion() {
+        handlers().forEach(this::checkResponses);
     }
 
     @Test
-    void whatAGroupSaysWhileItHasMembersCanBeWrittenInEveryVersion() {
+    void responsesOfNonEmptyGroupSerializeInEveryVersion() {
         groups.join("g");
-        handlers().forEach(this::checkAnswers);
+        handlers().forEach(this::checkResponses);
     }
 
     @Test
-    void whatACoordinatorThatIsElsewhereSaysCanBeWrittenInEveryVersion() {
-        groups.moveAway();
-        handlers().forEach(this::checkAnswers);
+    void notCoordinatorResponsesSerializeInEveryVersion() {
+        groups.resign();
+        handlers().forEach(this::checkResponses);
     }
 
     @Test
-    void theFirstVersionOfAllIsServedAsWellAsTheNewestStableOne() {
+    void handlersSupportOldestThroughLatestStableVersion() {
         for (ApiHandler<?> handler : handlers()) {
             // Version 0 of share groups was an early access of Kafka 4.0, which no later broker serves.
             assertEquals(
@@ -387,11 +387,11 @@ final class EveryVersionTest {
     }
 
     @Test
-    void whatIsNotOfferedIsOnThisList() {
-        Set<ApiKey> offered = EnumSet.noneOf(ApiKey.class);
-        handlers().forEach(h -> offered.add(h.key()));
+    void everyBrokerApiHasAHandler() {
+        Set<ApiKey> advertised = EnumSet.noneOf(ApiKey.class);
+        handlers().forEach(h -> advertised.add(h.key()));
         // Served by the handlers that touch partitions.
-        offered.addAll(List.of(
+        advertised.addAll(List.of(
                 ApiKey.PRODUCE,
                 ApiKey.FETCH,
                 ApiKey.DELETE_RECORDS,
@@ -411,12 +411,12 @@ final class EveryVersionTest {
                 ApiKey.DELETE_SHARE_GROUP_OFFSETS,
                 ApiKey.WRITE_TXN_MARKERS,
                 ApiKey.DESCRIBE_PRODUCERS));
-        new TelemetryApis(new Subscriptions(), new ClientReports(0), 1, new Random(1))
+        new TelemetryApis(new ClientMetricsSubscriptions(), new ClientTelemetryStore(0), 1, new Random(1))
                 .handlers()
-                .forEach(h -> offered.add(h.key()));
+                .forEach(h -> advertised.add(h.key()));
         Set<ApiKey> missing = EnumSet.noneOf(ApiKey.class);
         for (ApiKey key : ApiKey.values()) {
-            if (key.onBroker() && !offered.contains(key)) {
+            if (key.onBroker() && !advertised.contains(key)) {
                 missing.add(key);
             }
         }
@@ -424,8 +424,8 @@ final class EveryVersionTest {
     }
 
     @Test
-    void whoAsksForACoordinatorOfAnUnknownKindIsRefusedForGood() {
-        FindCoordinatorResponse answer = Ask.now(
+    void unknownCoordinatorTypeGetsNonRetriableError() {
+        FindCoordinatorResponse response = HandlerCall.now(
                 find(ApiKey.FIND_COORDINATOR),
                 6,
                 FindCoordinatorRequest.builder()
@@ -433,22 +433,22 @@ final class EveryVersionTest {
                         .coordinatorKeys(List.of("x"))
                         .build(),
                 FindCoordinatorResponse.class);
-        ErrorCode error = ErrorCode.forCode(answer.coordinators().getFirst().errorCode());
+        ErrorCode error = ErrorCode.forCode(response.coordinators().getFirst().errorCode());
         assertEquals(ErrorCode.INVALID_REQUEST, error);
         assertFalse(error.retriable());
     }
 
     @Test
-    void theFirstToAskForAGroupsCoordinatorCausesItsTopicOnce() {
+    void findCoordinatorCreatesOffsetsTopicOnlyOnce() {
         ApiHandler<Request> find = find(ApiKey.FIND_COORDINATOR);
         for (int i = 0; i < 3; i++) {
-            FindCoordinatorResponse answer =
-                    Ask.now(find, 6, request(ApiKey.FIND_COORDINATOR, 6), FindCoordinatorResponse.class);
+            FindCoordinatorResponse response =
+                    HandlerCall.now(find, 6, request(ApiKey.FIND_COORDINATOR, 6), FindCoordinatorResponse.class);
             assertEquals(
                     ErrorCode.COORDINATOR_NOT_AVAILABLE.code(),
-                    answer.coordinators().getFirst().errorCode());
+                    response.coordinators().getFirst().errorCode());
         }
-        assertEquals(1, transport.forwardAnswers.size());
+        assertEquals(1, transport.forwardResponses.size());
     }
 
     @SuppressWarnings("unchecked") // the request is made for the same key

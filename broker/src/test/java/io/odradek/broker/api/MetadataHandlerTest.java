@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.odradek.broker.metadata.FakeTransport;
-import io.odradek.broker.metadata.ImageWaits;
+import io.odradek.broker.metadata.MetadataOffsetWaiters;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.metadata.RequestIds;
+import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
@@ -35,27 +35,27 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class MetadataHandlerTest {
-    private static final TopicImage TOPIC = Images.topic(
+    private static final TopicImage TOPIC = TestImages.topic(
             "t",
-            Images.partition(0, 1, 1, 2, 3),
-            Images.partition(1, 2, 2, 1),
-            Images.partition(2, 3, 3, 1),
-            Images.partition(3, -1, 2));
+            TestImages.partition(0, 1, 1, 2, 3),
+            TestImages.partition(1, 2, 2, 1),
+            TestImages.partition(2, 3, 3, 1),
+            TestImages.partition(3, -1, 2));
     private static final List<BrokerImage> BROKERS = List.of(
-            Images.broker(1, false, "PLAINTEXT"),
-            Images.broker(2, true, "PLAINTEXT"),
-            Images.broker(3, false, "OTHER"));
+            TestImages.broker(1, false, "PLAINTEXT"),
+            TestImages.broker(2, true, "PLAINTEXT"),
+            TestImages.broker(3, false, "OTHER"));
 
     private final ManualShard shard = new ManualShard();
-    private final MetadataView view = Images.view(Images.image(BROKERS, List.of(TOPIC)));
+    private final MetadataView view = TestImages.view(TestImages.image(BROKERS, List.of(TOPIC)));
     private final FakeTransport transport = new FakeTransport();
     private final MetadataHandler handler = handler(true);
 
     private MetadataHandler handler(boolean autoCreate) {
-        ImageWaits waits = new ImageWaits(shard, view);
+        MetadataOffsetWaiters waits = new MetadataOffsetWaiters(shard, view);
         return new MetadataHandler(
                 view,
-                new AutoTopics(autoCreate, new Forwarder(transport, waits, new RequestIds(new UUID(7, 7)), 1000)),
+                new AutoTopicCreator(autoCreate, new ControllerForwarder(transport, waits, new RequestIdGenerator(new UUID(7, 7)), 1000)),
                 1);
     }
 
@@ -71,8 +71,8 @@ final class MetadataHandlerTest {
                 .build();
     }
 
-    private MetadataResponse ask(int version, MetadataRequest request) {
-        return Ask.now(handler, version, request, MetadataResponse.class);
+    private MetadataResponse send(int version, MetadataRequest request) {
+        return HandlerCall.now(handler, version, request, MetadataResponse.class);
     }
 
     private static ErrorCode error(MetadataResponseTopic topic) {
@@ -80,19 +80,19 @@ final class MetadataHandlerTest {
     }
 
     @Test
-    void tellsWhoLivesAndCanBeReachedThroughThisListener() {
-        MetadataResponse answer = ask(12, all());
-        assertEquals(1, answer.brokers().size());
-        assertEquals("host1", answer.brokers().getFirst().host());
-        assertEquals(9001, answer.brokers().getFirst().port());
-        assertEquals("rack1", answer.brokers().getFirst().rack());
-        assertEquals("cluster", answer.clusterId());
-        assertEquals(1, answer.controllerId());
+    void listsLiveBrokersReachableThroughThisListener() {
+        MetadataResponse response = send(12, all());
+        assertEquals(1, response.brokers().size());
+        assertEquals("host1", response.brokers().getFirst().host());
+        assertEquals(9001, response.brokers().getFirst().port());
+        assertEquals("rack1", response.brokers().getFirst().rack());
+        assertEquals("cluster", response.clusterId());
+        assertEquals(1, response.controllerId());
     }
 
     @Test
-    void tellsEachPartitionAsClientsOfThisListenerSeeIt() {
-        MetadataResponseTopic topic = ask(12, all()).topics().getFirst();
+    void describesPartitionsAsSeenFromThisListener() {
+        MetadataResponseTopic topic = send(12, all()).topics().getFirst();
         assertEquals(TOPIC.id(), topic.topicId());
         List<MetadataResponsePartition> partitions = topic.partitions();
         assertEquals(0, partitions.get(0).errorCode());
@@ -107,47 +107,47 @@ final class MetadataHandlerTest {
     }
 
     @Test
-    void oldClientsAreToldWhatTheyUnderstand() {
-        List<MetadataResponsePartition> v5 = ask(5, all()).topics().getFirst().partitions();
+    void oldVersionsGetErrorsTheySupport() {
+        List<MetadataResponsePartition> v5 = send(5, all()).topics().getFirst().partitions();
         assertEquals(ErrorCode.LEADER_NOT_AVAILABLE.code(), v5.get(2).errorCode());
-        MetadataResponse v0 = ask(0, MetadataRequest.builder().topics(List.of()).build());
+        MetadataResponse v0 = send(0, MetadataRequest.builder().topics(List.of()).build());
         MetadataResponsePartition first = v0.topics().getFirst().partitions().getFirst();
         assertEquals(List.of(1), first.replicaNodes());
         assertEquals(ErrorCode.REPLICA_NOT_AVAILABLE.code(), first.errorCode());
         assertEquals(1, first.leaderId());
-        assertTrue(ask(1, MetadataRequest.builder().topics(List.of()).build())
+        assertTrue(send(1, MetadataRequest.builder().topics(List.of()).build())
                 .topics()
                 .isEmpty());
     }
 
     @Test
-    void findsTopicsByIdAndRefusesUnknownOnes() {
+    void findsTopicsByIdAndRejectsUnknownIds() {
         MetadataRequest request = MetadataRequest.builder()
                 .topics(List.of(
                         new MetadataRequestTopic(TOPIC.id(), null), new MetadataRequestTopic(new UUID(8, 8), null)))
                 .build();
-        MetadataResponse answer = ask(12, request);
-        assertEquals("t", answer.topics().get(0).name());
-        assertEquals(ErrorCode.UNKNOWN_TOPIC_ID, error(answer.topics().get(1)));
-        assertEquals(new UUID(8, 8), answer.topics().get(1).topicId());
+        MetadataResponse response = send(12, request);
+        assertEquals("t", response.topics().get(0).name());
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_ID, error(response.topics().get(1)));
+        assertEquals(new UUID(8, 8), response.topics().get(1).topicId());
     }
 
     @Test
-    void operationsAreToldOnlyWhereAskedFor() {
-        MetadataResponse answer = ask(
+    void authorizedOperationsAreReturnedOnlyOnRequest() {
+        MetadataResponse response = send(
                 8, all().toBuilder().includeClusterAuthorizedOperations(true).build());
-        assertEquals(Authorized.CLUSTER, answer.clusterAuthorizedOperations());
-        assertEquals(Authorized.NOT_ASKED, answer.topics().getFirst().topicAuthorizedOperations());
+        assertEquals(AuthorizedOperations.CLUSTER, response.clusterAuthorizedOperations());
+        assertEquals(AuthorizedOperations.OMITTED, response.topics().getFirst().topicAuthorizedOperations());
     }
 
     @Test
-    void anUnknownTopicIsNotCreatedAgainstTheClientsOrTheOperatorsWish() {
-        MetadataRequest unwilling =
+    void topicIsNotCreatedIfClientOrBrokerDisablesAutoCreation() {
+        MetadataRequest noAutoCreate =
                 named("new").toBuilder().allowAutoTopicCreation(false).build();
         assertEquals(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                error(ask(12, unwilling).topics().getFirst()));
-        MetadataResponse disabled = Ask.now(handler(false), 12, named("new"), MetadataResponse.class);
+                error(send(12, noAutoCreate).topics().getFirst()));
+        MetadataResponse disabled = HandlerCall.now(handler(false), 12, named("new"), MetadataResponse.class);
         assertEquals(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, error(disabled.topics().getFirst()));
         assertTrue(transport.forwarded.isEmpty());
@@ -155,10 +155,10 @@ final class MetadataHandlerTest {
 
     @Test
     void illegalAndInternalNamesAreNeverCreated() {
-        MetadataResponse answer = ask(12, named("a b", "..", "__consumer_offsets"));
-        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(answer.topics().get(0)));
-        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(answer.topics().get(1)));
-        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, error(answer.topics().get(2)));
+        MetadataResponse response = send(12, named("a b", "..", "__consumer_offsets"));
+        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(response.topics().get(0)));
+        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(response.topics().get(1)));
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, error(response.topics().get(2)));
         assertTrue(transport.forwarded.isEmpty());
     }
 
@@ -173,7 +173,7 @@ final class MetadataHandlerTest {
         ByteBuffer body = ByteBuffer.allocate(response.size((short) 7));
         response.write(new WireWriter(body), (short) 7);
         transport
-                .forwardAnswers
+                .forwardResponses
                 .getLast()
                 .complete(ForwardResponse.newBuilder()
                         .setBody(ByteString.copyFrom(body.flip()))
@@ -183,81 +183,81 @@ final class MetadataHandlerTest {
     }
 
     @Test
-    void anUnknownTopicIsCreatedAndToldOnceItIsVisibleHere() {
-        Ask ask = Ask.of(handler, 12, named("t", "new"));
-        assertTrue(ask.replies.isEmpty());
+    void autoCreatedTopicIsReturnedOnceVisibleLocally() {
+        HandlerCall call = HandlerCall.of(handler, 12, named("t", "new"));
+        assertTrue(call.replies.isEmpty());
         CreateTopicsRequest sent = CreateTopicsRequest.read(
                 new WireReader(transport.forwarded.getFirst().getBody().asReadOnlyByteBuffer()), (short) 7);
         assertEquals(1, sent.topics().size());
         assertEquals("new", sent.topics().getFirst().name());
         assertEquals(-1, sent.topics().getFirst().numPartitions());
         created(null, 11);
-        assertTrue(ask.replies.isEmpty(), "the topic is not visible yet");
+        assertTrue(call.replies.isEmpty(), "the topic is not visible yet");
         ClusterImage before = view.current();
         view.publish(ImageDelta.between(
-                before, before.apply(11, 1, ImageRecords.topic(Images.topic("new", Images.partition(0, 1, 1))))));
+                before, before.apply(11, 1, ImageRecords.topic(TestImages.topic("new", TestImages.partition(0, 1, 1))))));
         shard.run();
-        MetadataResponse answer = (MetadataResponse) ask.replies.getFirst();
-        assertEquals(ErrorCode.NONE, error(answer.topics().get(0)));
-        assertEquals(ErrorCode.NONE, error(answer.topics().get(1)));
-        assertEquals(1, answer.topics().get(1).partitions().size());
+        MetadataResponse response = (MetadataResponse) call.replies.getFirst();
+        assertEquals(ErrorCode.NONE, error(response.topics().get(0)));
+        assertEquals(ErrorCode.NONE, error(response.topics().get(1)));
+        assertEquals(1, response.topics().get(1).partitions().size());
     }
 
     @Test
-    void aFailedCreationIsToldWithItsReason() {
-        Ask ask = Ask.of(handler, 12, named("new"));
+    void failedCreationReturnsItsError() {
+        HandlerCall call = HandlerCall.of(handler, 12, named("new"));
         created(ErrorCode.INVALID_REPLICATION_FACTOR, 0);
-        MetadataResponse answer = (MetadataResponse) ask.replies.getFirst();
-        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, error(answer.topics().getFirst()));
+        MetadataResponse response = (MetadataResponse) call.replies.getFirst();
+        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, error(response.topics().getFirst()));
         assertEquals(1, transport.forwarded.size());
     }
 
     @Test
-    void oneTopicIsCreatedOnceHoweverManyAsk() {
-        Ask first = Ask.of(handler, 12, named("new"));
-        Ask second = Ask.of(handler, 12, named("new"));
+    void concurrentRequestsCreateTopicOnce() {
+        HandlerCall first = HandlerCall.of(handler, 12, named("new"));
+        HandlerCall second = HandlerCall.of(handler, 12, named("new"));
         assertEquals(1, transport.forwarded.size());
         ClusterImage before = view.current();
         view.publish(ImageDelta.between(
-                before, before.apply(11, 1, ImageRecords.topic(Images.topic("new", Images.partition(0, 1, 1))))));
+                before, before.apply(11, 1, ImageRecords.topic(TestImages.topic("new", TestImages.partition(0, 1, 1))))));
         created(null, 11);
         assertEquals(ErrorCode.NONE, firstError(first));
         assertEquals(ErrorCode.NONE, firstError(second));
     }
 
     @Test
-    void aTopicThatMayHaveBeenCreatedIsNotDenied() {
-        Ask lostRace = Ask.of(handler, 12, named("new"));
+    void topicThatMayHaveBeenCreatedGetsRetriableError() {
+        HandlerCall lostRace = HandlerCall.of(handler, 12, named("new"));
         created(ErrorCode.TOPIC_ALREADY_EXISTS, 0);
         assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(lostRace));
 
-        Ask timedOut = Ask.of(handler, 12, named("new"));
-        transport.forwardAnswers.getLast().completeExceptionally(new TimeoutException());
+        HandlerCall timedOut = HandlerCall.of(handler, 12, named("new"));
+        transport.forwardResponses.getLast().completeExceptionally(new TimeoutException());
         assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(timedOut));
 
-        var _ = Ask.of(
+        var _ = HandlerCall.of(
                 handler,
                 12,
                 named(IntStream.range(0, 1_000).mapToObj(i -> "t" + i).toArray(String[]::new)));
-        assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(Ask.of(handler, 12, named("over-the-limit"))));
+        assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(HandlerCall.of(handler, 12, named("over-the-limit"))));
     }
 
-    private static ErrorCode firstError(Ask ask) {
-        return error(((MetadataResponse) ask.replies.getFirst()).topics().getFirst());
+    private static ErrorCode firstError(HandlerCall call) {
+        return error(((MetadataResponse) call.replies.getFirst()).topics().getFirst());
     }
 
     @Test
-    void onlyABrokerWithCurrentMetadataDeniesATopic() {
+    void onlyBrokerWithCurrentMetadataReportsUnknownTopic() {
         var request = MetadataRequest.builder()
                 .topics(List.of(MetadataRequest.MetadataRequestTopic.builder()
                         .name("created-since")
                         .build()))
                 .build();
         for (boolean current : List.of(true, false)) {
-            Ask ask = Ask.of(new StaleMetadataHandler<>(handler(false), () -> current), 12, request);
+            HandlerCall call = HandlerCall.of(new StaleMetadataHandler<>(handler(false), () -> current), 12, request);
             assertEquals(
                     current ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.LEADER_NOT_AVAILABLE,
-                    ErrorCode.forCode(((MetadataResponse) ask.replies.getFirst())
+                    ErrorCode.forCode(((MetadataResponse) call.replies.getFirst())
                             .topics()
                             .getFirst()
                             .errorCode()));

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.api.streams.StreamsApis;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
 import io.odradek.broker.metadata.FakeTransport;
-import io.odradek.broker.metadata.ImageWaits;
+import io.odradek.broker.metadata.MetadataOffsetWaiters;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.metadata.RequestIds;
+import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.rights.Authority;
-import io.odradek.broker.rights.Guards;
+import io.odradek.broker.rights.Authorizer;
+import io.odradek.broker.rights.ApiGuards;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;
@@ -42,20 +42,20 @@ final class StreamsApisTest {
     private static final int CREATE = 5;
     private static final int DESCRIBE = 8;
 
-    private final MetadataView view = Images.view(Images.withStreamsGroups(Images.image(
-            List.of(Images.broker(1, false, "PLAINTEXT")), List.of(Images.topic("t", Images.partition(0, 1, 1))))));
+    private final MetadataView view = TestImages.view(TestImages.withStreamsGroups(TestImages.image(
+            List.of(TestImages.broker(1, false, "PLAINTEXT")), List.of(TestImages.topic("t", TestImages.partition(0, 1, 1))))));
     private final FakeTransport transport = new FakeTransport();
     private final ManualShard shard = new ManualShard();
-    private final Forwarder forwarder =
-            new Forwarder(transport, new ImageWaits(shard, view), new RequestIds(new UUID(7, 7)), 1000);
-    private final HandlerRegistry handlers = Guards.around(
+    private final ControllerForwarder forwarder =
+            new ControllerForwarder(transport, new MetadataOffsetWaiters(shard, view), new RequestIdGenerator(new UUID(7, 7)), 1000);
+    private final HandlerRegistry handlers = ApiGuards.around(
             new HandlerRegistry(
-                    StreamsApis.handlers(new OneCoordinator(view.current()), view, new WantedTopics(forwarder))),
-            new Authority(new Authority.Policy(Set.of(), false, _ -> false, "IN"), view),
+                    StreamsApis.handlers(new SingleGroupCoordinator(view.current()), view, new StreamsTopicCreator(forwarder))),
+            new Authorizer(new Authorizer.Policy(Set.of(), false, _ -> false, "IN"), view),
             false);
 
     @Test
-    void whoJoinsReadsTheGroupAndDescribesEveryTopic() {
+    void joinRequiresReadOnGroupAndDescribeOnEveryTopic() {
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), join().errorCode());
         allow(READ, GROUP, "app");
         allow(DESCRIBE, TOPIC, "t", "words");
@@ -65,7 +65,7 @@ final class StreamsApisTest {
     }
 
     @Test
-    void internalTopicsAreCreatedOnlyForWhoMay() {
+    void internalTopicsAreCreatedOnlyForAuthorizedClients() {
         allowToJoin();
         String status = String.valueOf(join().status());
         assertTrue(status.contains("words (the client needs the right to create it)"), status);
@@ -78,7 +78,7 @@ final class StreamsApisTest {
     }
 
     @Test
-    void aGroupIsHiddenFromWhoMayNotDescribeOneOfItsTopics() {
+    void describeRequiresDescribeOnEveryTopicOfTheGroup() {
         allowToJoin();
         var _ = join();
         assertEquals(ErrorCode.NONE.code(), describe());
@@ -87,7 +87,7 @@ final class StreamsApisTest {
     }
 
     @Test
-    void whileTheFeatureIsOffClientsAreToldHowToTurnItOn() {
+    void disabledFeatureErrorExplainsHowToEnableIt() {
         allowToJoin();
         publish(ImageRecords.feature("streams.version", 0));
         assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), join().errorCode());
@@ -96,22 +96,22 @@ final class StreamsApisTest {
     }
 
     private StreamsGroupHeartbeatResponse join() {
-        return ask(StreamsSamples.join("app", "member", "process"), StreamsGroupHeartbeatResponse.class);
+        return send(StreamsSamples.join("app", "member", "process"), StreamsGroupHeartbeatResponse.class);
     }
 
     private short describe() {
         var request = new StreamsGroupDescribeRequest(List.of("app"), true, true);
-        return ask(request, StreamsGroupDescribeResponse.class)
+        return send(request, StreamsGroupDescribeResponse.class)
                 .groups()
                 .getFirst()
                 .errorCode();
     }
 
-    private <Q extends Request, R extends Response> R ask(Q request, Class<R> type) {
+    private <Q extends Request, R extends Response> R send(Q request, Class<R> type) {
         @SuppressWarnings("unchecked") // It is registered under this key.
         var handler = (ApiHandler<Q>)
                 Objects.requireNonNull(handlers.find(request.apiKey().id()));
-        return Ask.now(handler, 1, request, type);
+        return HandlerCall.now(handler, 1, request, type);
     }
 
     private void allowToJoin() {

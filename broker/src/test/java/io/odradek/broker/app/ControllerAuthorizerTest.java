@@ -3,8 +3,8 @@ package io.odradek.broker.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.api.Forwarder;
-import io.odradek.broker.rights.Authority;
+import io.odradek.broker.api.ControllerForwarder;
+import io.odradek.broker.rights.Authorizer;
 import io.odradek.broker.rights.PluginAuthorizer;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.Acl;
@@ -66,14 +66,14 @@ final class ControllerAuthorizerTest {
             new ManualShard(),
             () -> image,
             "CONTROLLER",
-            new Authority(
-                    new Authority.Policy(Set.of("User:admin"), false, _ -> false, ""),
-                    Authority.Mode.ENFORCE,
+            new Authorizer(
+                    new Authorizer.Policy(Set.of("User:admin"), false, _ -> false, ""),
+                    Authorizer.Mode.ENFORCE,
                     () -> image,
                     null));
 
     private static ForwardRequest.Builder byAnna(Request request, short version) {
-        return Forwarder.envelope(request, version).setPrincipal("User:anna").setClientHost("10.0.0.1");
+        return ControllerForwarder.envelope(request, version).setPrincipal("User:anna").setClientHost("10.0.0.1");
     }
 
     private ForwardResponse forward(ForwardRequest.Builder request, ForwardResponse result) {
@@ -106,7 +106,7 @@ final class ControllerAuthorizerTest {
     }
 
     @Test
-    void everyVersionOfEveryForwardedApiIsRefusedInItsOwnResponse() {
+    void everyVersionOfEveryForwardedApiIsDeniedInItsOwnResponse() {
         List<Request> requests = List.of(
                 create("t"),
                 CreatePartitionsRequest.builder()
@@ -143,13 +143,13 @@ final class ControllerAuthorizerTest {
             for (short version = request.apiKey().minVersion();
                     version <= request.apiKey().maxVersion();
                     version++) {
-                assertRefused(request, version);
+                assertDenied(request, version);
             }
         }
         for (short version = 0; version <= 5; version++) {
-            assertRefused(DeleteTopicsRequest.builder().topicNames(List.of("t")).build(), version);
+            assertDenied(DeleteTopicsRequest.builder().topicNames(List.of("t")).build(), version);
         }
-        assertRefused(
+        assertDenied(
                 CreateDelegationTokenRequest.builder()
                         .ownerPrincipalType("User")
                         .ownerPrincipalName("otto")
@@ -157,7 +157,7 @@ final class ControllerAuthorizerTest {
                 (short) 3);
     }
 
-    private void assertRefused(Request request, short version) {
+    private void assertDenied(Request request, short version) {
         ForwardResponse response = forward(byAnna(request, version));
         assertEquals(List.of(), executed, request.apiKey() + " " + version);
         assertEquals(0, response.getErrorCode(), request.apiKey() + " " + version + " " + response.getErrorMessage());
@@ -230,13 +230,13 @@ final class ControllerAuthorizerTest {
                     return calls.getLast();
                 });
         var shard = new ManualShard();
-        var policy = new Authority.Policy(Set.of(), false, _ -> false, "");
+        var policy = new Authorizer.Policy(Set.of(), false, _ -> false, "");
         var slow = new ControllerAuthorizer(
                 shard,
                 () -> image,
                 "CONTROLLER",
-                new Authority(
-                        policy, Authority.Mode.ENFORCE, () -> image, new PluginAuthorizer(plugin, Map.of(), false)));
+                new Authorizer(
+                        policy, Authorizer.Mode.ENFORCE, () -> image, new PluginAuthorizer(plugin, Map.of(), false)));
         ForwardRequest request = byAnna(UnregisterBrokerRequest.builder().build(), (short) 0)
                 .setRequestId(Uuid.newBuilder())
                 .build();

@@ -11,7 +11,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.Status;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.control.ControllerConnector;
 import io.odradek.broker.security.PlainLogin;
 import io.odradek.broker.security.ScramLogin;
@@ -166,11 +166,11 @@ final class ControllerListenerTest {
                     "ssl.truststore.type", "PEM",
                     "ssl.truststore.location", SecuredCluster.pem("ca").toString()));
             BrokerConfig config = BrokerConfig.of(settings);
-            try (Encryption verifying = Encryption.open(config, NodePlan.of(config), new NioDisk())) {
+            try (NodeTls verifying = NodeTls.open(config, NodeTopology.of(config), new NioDisk())) {
                 assertOutcome(
                         Status.Code.UNAVAILABLE,
                         "TLS handshake failed",
-                        cluster.follow(verifying.controllers().connecting().get(), 2));
+                        cluster.follow(verifying.controllers().channelCredentials().get(), 2));
             }
         }
     }

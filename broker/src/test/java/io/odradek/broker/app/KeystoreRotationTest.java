@@ -51,12 +51,12 @@ final class KeystoreRotationTest {
                 .get();
     }
 
-    private static void assertRefused(String why, Admin admin, String broker, String key, String pem) {
+    private static void assertRejected(String reason, Admin admin, String broker, String key, String pem) {
         var failure = assertThrows(
                 ExecutionException.class,
                 () -> set(admin, broker, Map.of(key, SecuredCluster.pem(pem).toString())));
         assertInstanceOf(InvalidRequestException.class, failure.getCause());
-        assertTrue(String.valueOf(failure.getMessage()).contains(why), failure::toString);
+        assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure::toString);
     }
 
     private static X509Certificate certificate(String name) throws Exception {
@@ -82,22 +82,22 @@ final class KeystoreRotationTest {
     }
 
     @Test
-    void aValidKeystoreIsUsedAtOnceAndAfterARestartAndOthersAreRefused(@TempDir Path directory) throws Exception {
+    void validKeystoreAppliesImmediatelyAndAfterRestartAndInvalidOnesAreRejected(@TempDir Path directory) throws Exception {
         try (var cluster = new SecuredCluster(directory, 1)) {
             Node node = cluster.start(1, SETTINGS);
             cluster.awaitReady();
             try (Admin admin = Admin.create(cluster.client(1))) {
-                assertRefused("there is no file", admin, "1", KEYSTORE, "missing");
-                assertRefused("expired at 2021", admin, "1", KEYSTORE, "host-1-expired");
-                assertRefused("ssl.allow.dn.changes", admin, "1", KEYSTORE, "host-2");
-                assertRefused("ssl.allow.san.changes", admin, "1", KEYSTORE, "host-1-elsewhere");
-                assertRefused("does not trust the new certificate", admin, "1", KEYSTORE, "host-1-self-signed");
-                assertRefused(
+                assertRejected("there is no file", admin, "1", KEYSTORE, "missing");
+                assertRejected("expired at 2021", admin, "1", KEYSTORE, "host-1-expired");
+                assertRejected("ssl.allow.dn.changes", admin, "1", KEYSTORE, "host-2");
+                assertRejected("ssl.allow.san.changes", admin, "1", KEYSTORE, "host-1-elsewhere");
+                assertRejected("does not trust the new certificate", admin, "1", KEYSTORE, "host-1-self-signed");
+                assertRejected(
                         "does not trust the current certificate", admin, "1", PREFIX + "truststore.location", "other");
-                assertRefused("broker id must be specified", admin, "", KEYSTORE, "host-1-renewed");
-                assertRefused(
+                assertRejected("broker id must be specified", admin, "", KEYSTORE, "host-1-renewed");
+                assertRejected(
                         "no such listener", admin, "1", "listener.name.plaintext.ssl.keystore.location", "host-1");
-                assertRefused("Cannot update these configs dynamically", admin, "1", "ssl.keystore.location", "host-1");
+                assertRejected("Cannot update these configs dynamically", admin, "1", "ssl.keystore.location", "host-1");
                 assertTrue(presents(node, "NODES", "host-1"));
 
                 set(

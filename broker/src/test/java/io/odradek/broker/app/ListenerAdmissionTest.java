@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.security.LoginAudit;
+import io.odradek.broker.security.LoginAuditLog;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.DeleteTopicsRequest;
@@ -127,10 +127,10 @@ final class ListenerAdmissionTest {
             }
             assertEquals(Set.of("CN=local"), built);
 
-            long before = LoginAudit.NODE.failures("SSL");
+            long before = LoginAuditLog.NODE.failures("SSL");
             client.keySet().removeIf(key -> key.startsWith("ssl.keystore."));
             try (Admin _ = Admin.create(client)) {
-                RunningNode.await("a failed login", () -> LoginAudit.NODE.failures("SSL") > before);
+                RunningNode.await("a failed login", () -> LoginAuditLog.NODE.failures("SSL") > before);
             }
         }
     }

@@ -13,22 +13,22 @@ final class Log4jLevelsTest {
     private final Log4jLevels levels = new Log4jLevels();
 
     @Test
-    void aLevelIsChangedAtOnceAndGoesBack() {
-        String usual = String.valueOf(levels.all().get(log.getName()));
-        assertEquals(levels.all().get("root"), usual);
+    void levelChangesImmediatelyAndCanBeReset() {
+        String inherited = String.valueOf(levels.all().get(log.getName()));
+        assertEquals(levels.all().get("root"), inherited);
         levels.set(log.getName(), "trace");
         assertTrue(log.isTraceEnabled());
         assertEquals("TRACE", levels.all().get(log.getName()));
         levels.set(log.getName(), "");
         assertFalse(log.isTraceEnabled());
-        assertEquals(usual, levels.all().get(log.getName()));
+        assertEquals(inherited, levels.all().get(log.getName()));
     }
 
     @Test
-    void whatCannotBeIsRefusedInWords() {
-        assertTrue(levels.flaw("no.such.Logger", "INFO").orElseThrow().contains("does not exist"));
-        assertTrue(levels.flaw(log.getName(), "LOUD").orElseThrow().contains("one of FATAL"));
-        assertTrue(levels.flaw("root", "").isPresent());
-        assertTrue(levels.flaw("root", "Warn").isEmpty());
+    void invalidChangeIsRejectedWithAReason() {
+        assertTrue(levels.validate("no.such.Logger", "INFO").orElseThrow().contains("does not exist"));
+        assertTrue(levels.validate(log.getName(), "LOUD").orElseThrow().contains("one of FATAL"));
+        assertTrue(levels.validate("root", "").isPresent());
+        assertTrue(levels.validate("root", "Warn").isEmpty());
     }
 }

@@ -149,7 +149,7 @@ final class MetricsReference {
     private MetricsReference() {}
 
     /** One metric as a node shows it. */
-    private static final class Shown {
+    private static final class ScrapedMetric {
         String help = "";
         String type = "";
         final TreeSet<String> labels = new TreeSet<>();
@@ -159,7 +159,7 @@ final class MetricsReference {
      * @param scraped the text of {@code /metrics}
      */
     static String page(String scraped) {
-        Map<String, Shown> shown = read(scraped);
+        Map<String, ScrapedMetric> metrics = read(scraped);
         StringBuilder page = new StringBuilder(HEAD);
         for (String line : NOTES.lines().toList()) {
             if (line.startsWith("## ")) {
@@ -168,7 +168,7 @@ final class MetricsReference {
                 continue;
             }
             List<String> note = List.of(line.split(" \\| ", 3));
-            @Nullable Shown metric = shown.remove(note.getFirst());
+            @Nullable ScrapedMetric metric = metrics.remove(note.getFirst());
             if (metric == null) {
                 throw new AssertionError("No node shows " + note.getFirst() + " any more.");
             }
@@ -183,19 +183,19 @@ final class MetricsReference {
                             metric.help,
                             note.get(2)));
         }
-        if (!shown.isEmpty()) {
-            throw new AssertionError("Say in MetricsReference what their values tell: " + shown.keySet());
+        if (!metrics.isEmpty()) {
+            throw new AssertionError("Say in MetricsReference what their values tell: " + metrics.keySet());
         }
         return page.toString();
     }
 
-    private static Map<String, Shown> read(String scraped) {
-        Map<String, Shown> found = new TreeMap<>();
+    private static Map<String, ScrapedMetric> read(String scraped) {
+        Map<String, ScrapedMetric> found = new TreeMap<>();
         for (String line : scraped.lines().toList()) {
             Matcher meta = META.matcher(line);
             Matcher sample = SAMPLE.matcher(line);
             if (meta.matches()) {
-                Shown metric = found.computeIfAbsent(meta.group(2), _ -> new Shown());
+                ScrapedMetric metric = found.computeIfAbsent(meta.group(2), _ -> new ScrapedMetric());
                 if (meta.group(1).equals("HELP")) {
                     metric.help = meta.group(3);
                 } else {
@@ -203,9 +203,9 @@ final class MetricsReference {
                 }
             } else if (sample.matches() && sample.group(2) != null) {
                 String family = sample.group(1).replaceFirst("_(bucket|sum|count)$", "");
-                Shown metric = found.containsKey(family)
+                ScrapedMetric metric = found.containsKey(family)
                         ? found.get(family)
-                        : found.computeIfAbsent(sample.group(1), _ -> new Shown());
+                        : found.computeIfAbsent(sample.group(1), _ -> new ScrapedMetric());
                 LABEL.matcher(sample.group(2)).results().forEach(l -> metric.labels.add(l.group(1)));
             }
         }

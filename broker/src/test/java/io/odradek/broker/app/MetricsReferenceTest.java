@@ -22,7 +22,7 @@ final class MetricsReferenceTest {
     private static final Path PAGE = Path.of("../docs/metrics.md");
 
     @Test
-    void thePageHasEveryMetricAsANodeShowsIt(@TempDir Path directory) throws Exception {
+    void pageListsEveryExportedMetric(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         String scraped;
         try (Node node = TestNode.start(TestNode.propertiesWithTls(directory))) {
@@ -35,7 +35,7 @@ final class MetricsReferenceTest {
                         .all()
                         .get();
             }
-            TestNode.misbehave(node);
+            TestNode.triggerThrottleAndError(node);
             scraped = TestNode.scrape(node);
         }
         String page = MetricsReference.page(scraped);

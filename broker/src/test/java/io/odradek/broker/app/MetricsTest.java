@@ -32,7 +32,7 @@ final class MetricsTest {
     }
 
     @Test
-    void whatClientsDoIsCounted(@TempDir Path directory) throws Exception {
+    void clientActivityIsCounted(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         try (Node node = TestNode.start(TestNode.properties(directory, TestNode.freePort()))) {
             Map<String, Object> settings = Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"));
@@ -80,7 +80,7 @@ final class MetricsTest {
             assertEquals(
                     10, value(scraped, "kafka_network_requestmetrics_totaltime_seconds_count{request=\"Produce\"}"));
 
-            TestNode.misbehave(node);
+            TestNode.triggerThrottleAndError(node);
             scraped = TestNode.scrape(node);
             assertEquals(
                     1,
@@ -97,23 +97,23 @@ final class MetricsTest {
     }
 
     @Test
-    void aLogDirectoryTellsItsSizeAndItsCordon(@TempDir Path directory) throws Exception {
+    void logDirectoryReportsItsSizeAndCordonState(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         Map<String, String> properties = TestNode.properties(directory, TestNode.freePort());
         properties.put("cordoned.log.dirs", "*");
         try (Node node = TestNode.start(properties);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT")))) {
-            LogDirDescription told = admin.describeLogDirs(List.of(1))
+            LogDirDescription description = admin.describeLogDirs(List.of(1))
                     .allDescriptions()
                     .get()
                     .getOrDefault(1, Map.of())
                     .values()
                     .iterator()
                     .next();
-            assertTrue(told.isCordoned());
+            assertTrue(description.isCordoned());
             assertEquals(
                     Files.getFileStore(directory).getTotalSpace(),
-                    told.totalBytes().orElseThrow());
+                    description.totalBytes().orElseThrow());
         }
     }
 }

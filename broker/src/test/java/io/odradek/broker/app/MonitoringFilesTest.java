@@ -34,7 +34,7 @@ final class MonitoringFilesTest {
     /** Some series exist only once a client was served, refused or throttled. */
     @BeforeAll
     @Timeout(180)
-    static void scrapeANodeAtWork(@TempDir Path directory) throws Exception {
+    static void scrapeAnActiveNode(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         try (Node node = TestNode.start(TestNode.propertiesWithTls(directory))) {
             Map<String, Object> settings = Map.of(
@@ -50,14 +50,14 @@ final class MonitoringFilesTest {
                     read = consumer.poll(Duration.ofSeconds(1)).count();
                 }
                 consumer.commitSync();
-                TestNode.misbehave(node);
+                TestNode.triggerThrottleAndError(node);
                 // A scrape leaves out what a busy node does not tell in time.
                 series = new ScrapedSeries(TestNode.scrape(node) + TestNode.scrape(node) + TestNode.scrape(node));
             }
         }
     }
 
-    private static List<String> found(String pattern, String text) {
+    private static List<String> findAll(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
                 .results()
@@ -66,21 +66,21 @@ final class MonitoringFilesTest {
     }
 
     @Test
-    void alertsAskForWhatANodeShows() throws Exception {
-        List<String> rules = found("(?s)- alert:(.*?)(?=- alert:|\\z)", Files.readString(FILES.resolve("alerts.yml")));
+    void alertsUseOnlyExportedSeries() throws Exception {
+        List<String> rules = findAll("(?s)- alert:(.*?)(?=- alert:|\\z)", Files.readString(FILES.resolve("alerts.yml")));
         assertTrue(rules.size() >= 10, rules::toString);
         for (String rule : rules) {
-            String query = found("(?s)expr:(.*?)\\n +\\w+:", rule).getFirst();
-            assertEquals(List.of(), series.lacking(query, found("\\$labels\\.(\\w+)", rule)), rule);
-            for (String mentioned : found("\\b(kafka_\\w+)", rule)) {
-                assertEquals(List.of(), series.lacking(mentioned, List.of()), rule);
+            String query = findAll("(?s)expr:(.*?)\\n +\\w+:", rule).getFirst();
+            assertEquals(List.of(), series.findMissing(query, findAll("\\$labels\\.(\\w+)", rule)), rule);
+            for (String mentioned : findAll("\\b(kafka_\\w+)", rule)) {
+                assertEquals(List.of(), series.findMissing(mentioned, List.of()), rule);
             }
         }
     }
 
     @Test
-    void dashboardsAskForWhatANodeShows() throws Exception {
-        List<String> lacking = new ArrayList<>();
+    void dashboardsUseOnlyExportedSeries() throws Exception {
+        List<String> missing = new ArrayList<>();
         int queries = 0;
         try (var files = Files.newDirectoryStream(FILES.resolve("dashboards"))) {
             for (Path file : files) {
@@ -88,34 +88,34 @@ final class MonitoringFilesTest {
                 for (var variable : getJSONObjectArray(getJSONObject(dashboard, "templating"), "list")) {
                     if (getString(variable, "type").equals("query")) {
                         String query = getString(variable, "query");
-                        lacking.addAll(series.lacking(
-                                found("^label_values\\((.*),", query).getFirst(), found("(\\w+)\\)$", query)));
+                        missing.addAll(series.findMissing(
+                                findAll("^label_values\\((.*),", query).getFirst(), findAll("(\\w+)\\)$", query)));
                     }
                 }
                 for (var panel : getJSONObjectArray(dashboard, "panels")) {
                     for (var target : getJSONObjectArray(panel, "targets")) {
-                        List<String> legend = found(
+                        List<String> legend = findAll(
                                 "\\{\\{ *(\\w+)",
                                 target.getOrDefault("legendFormat", "").toString());
-                        lacking.addAll(series.lacking(getString(target, "expr"), legend));
+                        missing.addAll(series.findMissing(getString(target, "expr"), legend));
                         queries++;
                     }
                 }
             }
         }
-        assertEquals(List.of(), lacking);
+        assertEquals(List.of(), missing);
         assertTrue(queries > 40, "queries found: " + queries);
     }
 
     @Test
     void aWrongNameLabelOrValueIsFound() {
-        assertEquals(List.of("kafak_size"), series.lacking("up or rate(kafak_size[5m]) > 1e9", List.of()));
-        assertEquals(List.of("up{topic}"), series.lacking("up{topic=~\"$topic\"}", List.of()));
-        assertEquals(List.of("up{topik}"), series.lacking("up{topik=\"\"}", List.of()));
-        assertEquals(List.of("up{node}"), series.lacking("sum by (job, node) (up)", List.of()));
-        assertEquals(List.of("up{node}"), series.lacking("up", List.of("node")));
-        assertEquals(List.of("by instance"), series.lacking("sum by (job) (up)", List.of("instance")));
+        assertEquals(List.of("kafak_size"), series.findMissing("up or rate(kafak_size[5m]) > 1e9", List.of()));
+        assertEquals(List.of("up{topic}"), series.findMissing("up{topic=~\"$topic\"}", List.of()));
+        assertEquals(List.of("up{topik}"), series.findMissing("up{topik=\"\"}", List.of()));
+        assertEquals(List.of("up{node}"), series.findMissing("sum by (job, node) (up)", List.of()));
+        assertEquals(List.of("up{node}"), series.findMissing("up", List.of("node")));
+        assertEquals(List.of("by instance"), series.findMissing("sum by (job) (up)", List.of("instance")));
         String misspelt = "kafka_network_requests_total{request=\"produce\"}";
-        assertEquals(List.of(misspelt), series.lacking(misspelt, List.of()));
+        assertEquals(List.of(misspelt), series.findMissing(misspelt, List.of()));
     }
 }

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
-import io.odradek.broker.support.KafkaClient;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.RecordBatchView;
@@ -166,7 +166,7 @@ final class NodeSettingsTest {
     }
 
     @Test
-    void protocolsThatAreNotListedAreRefused(@TempDir Path other) throws Exception {
+    void unlistedProtocolsAreRejected(@TempDir Path other) throws Exception {
         short unsupported = ErrorCode.UNSUPPORTED_VERSION.code();
         try (var classic = new RunningNode(other, "group.coordinator.rebalance.protocols=classic")) {
             assertEquals(
@@ -243,7 +243,7 @@ final class NodeSettingsTest {
     @Test
     void aListenerHasItsOwnConnectionLimit() throws Exception {
         node.createTopic("limited", 0);
-        try (KafkaClient open = new KafkaClient(node.port())) {
+        try (RawKafkaClient open = new RawKafkaClient(node.port())) {
             limitListener(open, "0");
             try {
                 RunningNode.await("a refused connection", () -> !connects());
@@ -265,7 +265,7 @@ final class NodeSettingsTest {
         }
     }
 
-    private static void limitListener(KafkaClient client, @Nullable String limit) throws IOException {
+    private static void limitListener(RawKafkaClient client, @Nullable String limit) throws IOException {
         var change = new IncrementalAlterConfigsRequest.AlterableConfig(
                 "listener.name.plaintext.max.connections", (byte) (limit == null ? 1 : 0), limit);
         var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource(
@@ -290,12 +290,12 @@ final class NodeSettingsTest {
     }
 
     @Test
-    void aTuningKeyIsStoredAndAPluginIsRefusedWithTheReason() throws Exception {
+    void tuningKeyIsStoredAndPluginKeyIsRejectedWithAReason() throws Exception {
         node.set(BROKER, "background.threads", "12");
         assertEquals("12", node.describe("background.threads"));
-        var refusal = assertThrows(ExecutionException.class, () -> node.set(BROKER, "metric.reporters", "a.B"));
-        assertInstanceOf(InvalidRequestException.class, refusal.getCause());
-        assertTrue(refusal.toString().contains("reporter classes are not loaded"), refusal.toString());
+        var error = assertThrows(ExecutionException.class, () -> node.set(BROKER, "metric.reporters", "a.B"));
+        assertInstanceOf(InvalidRequestException.class, error.getCause());
+        assertTrue(error.toString().contains("reporter classes are not loaded"), error.toString());
     }
 
     @Test
@@ -321,7 +321,7 @@ final class NodeSettingsTest {
                     .allowAutoTopicCreation(true)
                     .build();
             try (Node broker = TestNode.start(properties);
-                    var client = new KafkaClient(broker.kafkaPort("PLAINTEXT"))) {
+                    var client = new RawKafkaClient(broker.kafkaPort("PLAINTEXT"))) {
                 await(
                         "three partitions",
                         () -> client.call(request, 9, MetadataResponse.class)

@@ -94,7 +94,7 @@ final class NodeTest {
     }
 
     @Test
-    void aTopicIsThereAsSoonAsItsCreationIsAnswered() throws Exception {
+    void topicIsVisibleAsSoonAsCreateTopicsResponds() throws Exception {
         for (int i = 0; i < 20; i++) {
             String name = "at-once-" + i;
             admin.createTopics(List.of(new NewTopic(name, 3, (short) 1))).all().get();
@@ -114,7 +114,7 @@ final class NodeTest {
     }
 
     @Test
-    void whatCannotBeCreatedIsRefusedWithItsReason() throws Exception {
+    void invalidTopicCreationIsRejectedWithAReason() throws Exception {
         admin.createTopics(List.of(new NewTopic("twice", 1, (short) 1))).all().get();
         fails(
                 TopicExistsException.class,
@@ -129,7 +129,7 @@ final class NodeTest {
     }
 
     @Test
-    void configsAreSetShownAndRemoved() throws Exception {
+    void configsAreSetDescribedAndDeleted() throws Exception {
         admin.createTopics(List.of(new NewTopic("configured", 1, (short) 1)))
                 .all()
                 .get();
@@ -226,7 +226,7 @@ final class NodeTest {
     }
 
     @Test
-    void aTopicComesToBeByWritingToIt() throws Exception {
+    void producingAutoCreatesATopic() throws Exception {
         try (KafkaProducer<String, String> producer = producer(Map.of())) {
             assertEquals(
                     0,
@@ -236,7 +236,7 @@ final class NodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void aGroupReadsCommitsAndIsFoundAgain(String protocol) throws Exception {
+    void groupConsumesCommitsAndResumes(String protocol) throws Exception {
         String topic = "for-" + protocol;
         try (KafkaProducer<String, String> producer = producer(Map.of())) {
             producer.send(new ProducerRecord<>(topic, "x")).get();
@@ -266,7 +266,7 @@ final class NodeTest {
     }
 
     @Test
-    void transactionsAreSeenWholeOrNotAtAll() throws Exception {
+    void transactionsAreAtomic() throws Exception {
         String topic = "in-transactions";
         TopicPartition read = new TopicPartition("read-in-transactions", 0);
         try (KafkaProducer<String, String> producer = producer(Map.of("transactional.id", "t"));
@@ -303,7 +303,7 @@ final class NodeTest {
     }
 
     @Test
-    void metricsAndHealthAreThere() throws Exception {
+    void metricsAndHealthChecksAreServed() throws Exception {
         assertEquals("ready\n", get("/health/ready").body());
         assertEquals(404, get("/health/other").statusCode());
         String metrics = get("/metrics").body();

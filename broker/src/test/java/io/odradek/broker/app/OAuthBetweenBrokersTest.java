@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.security.SaslLogin;
-import io.odradek.broker.support.KafkaClient;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.controller.image.config.ConfigException;
 import io.odradek.log.io.NioDisk;
 import io.odradek.wire.message.SaslAuthenticateRequest;
@@ -90,7 +90,7 @@ final class OAuthBetweenBrokersTest {
     }
 
     @Test
-    void brokersReplicateBeyondTheirFirstTokensAndRefuseForeignOnes() throws Exception {
+    void brokersReplicateAcrossTokenRefreshesAndRejectForeignTokens() throws Exception {
         try (Node first = node(1);
                 Node _ = node(2)) {
             Map<String, Object> settings = Map.of("bootstrap.servers", "127.0.0.1:" + first.kafkaPort("PLAINTEXT"));
@@ -144,7 +144,7 @@ final class OAuthBetweenBrokersTest {
 
     /** Disconnects without acknowledging an error. */
     private static boolean accepts(Node node, String token) throws IOException {
-        try (KafkaClient client = new KafkaClient(node.kafkaPort("OAUTH"))) {
+        try (RawKafkaClient client = new RawKafkaClient(node.kafkaPort("OAUTH"))) {
             client.call(new SaslHandshakeRequest("OAUTHBEARER"), 1, SaslHandshakeResponse.class);
             var message = StandardCharsets.UTF_8.encode("n,,\u0001auth=Bearer " + token + "\u0001\u0001");
             var response = client.call(new SaslAuthenticateRequest(message), 2, SaslAuthenticateResponse.class);
@@ -154,10 +154,10 @@ final class OAuthBetweenBrokersTest {
 
     private static SaslFactory factory(Map<String, String> properties) {
         BrokerConfig config = BrokerConfig.of(properties);
-        return new SaslFactory(config, NodePlan.of(config), new SecureRandom(), new NioDisk());
+        return new SaslFactory(config, NodeTopology.of(config), new SecureRandom(), new NioDisk());
     }
 
-    private String refusal(String options) {
+    private String startupError(String options) {
         Map<String, String> properties = properties(2);
         properties.put(JAAS, MODULE + options + ";");
         properties.put("sasl.login.retry.backoff.max.ms", "1");
@@ -169,13 +169,13 @@ final class OAuthBetweenBrokersTest {
 
     @Test
     void aNodeWithoutATokenDoesNotStart() {
-        String message = refusal("clientId=broker clientSecret=guess scope=cluster " + provider.trust());
+        String message = startupError("clientId=broker clientSecret=guess scope=cluster " + provider.trust());
         assertTrue(message.contains("HTTP status 401") && !message.contains("guess"), message);
-        message = refusal("clientId=broker clientSecret=secret scope=cluster");
+        message = startupError("clientId=broker clientSecret=secret scope=cluster");
         assertTrue(message.contains("PKIX"), message);
-        message = refusal(provider.trust());
+        message = startupError(provider.trust());
         assertTrue(message.contains("sasl.oauthbearer.client.credentials.client.id"), message);
-        message = refusal("ssl.engine.factory.class=com.example.Factory");
+        message = startupError("ssl.engine.factory.class=com.example.Factory");
         assertTrue(message.contains("not supported; remove them: ssl.engine.factory.class"), message);
     }
 

@@ -3,7 +3,7 @@ package io.odradek.broker.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.support.KafkaClient;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
@@ -96,7 +96,7 @@ final class RunningNode implements AutoCloseable {
     }
 
     <R extends Response> R call(Request request, int version, Class<R> type) throws IOException {
-        try (KafkaClient client = new KafkaClient(port())) {
+        try (RawKafkaClient client = new RawKafkaClient(port())) {
             return client.call(request, version, type);
         }
     }

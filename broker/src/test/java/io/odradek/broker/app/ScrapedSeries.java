@@ -19,7 +19,7 @@ final class ScrapedSeries {
     private static final Pattern SELECTOR = Pattern.compile("(?<![\\w$])([a-zA-Z_]\\w*+)(?!\\s*\\()(\\{[^}]*}|)");
 
     private static final Set<String> OPERATORS = Set.of("and", "or", "unless", "offset", "bool");
-    private static final Set<String> OF_THE_TARGET = Set.of("job", "instance");
+    private static final Set<String> TARGET_LABELS = Set.of("job", "instance");
 
     /** By metric, the values of each label. */
     private final Map<String, Map<String, Set<String>>> metrics = new HashMap<>(Map.of("up", Map.of()));
@@ -34,37 +34,37 @@ final class ScrapedSeries {
     }
 
     /**
-     * @param shown labels that a legend or a message takes from the query's result
+     * @param resultLabels labels that a legend or a message takes from the query's result
      */
-    List<String> lacking(String query, List<String> shown) {
-        List<String> lacking = new ArrayList<>();
+    List<String> findMissing(String query, List<String> resultLabels) {
+        List<String> missing = new ArrayList<>();
         List<String> grouped = all(GROUPING, query).stream()
                 .flatMap(grouping -> Pattern.compile(",").splitAsStream(grouping.group(1)))
                 .map(String::strip)
                 .toList();
         for (MatchResult selector : all(SELECTOR, GROUPING.matcher(query).replaceAll(""))) {
             if (!OPERATORS.contains(selector.group(1))) {
-                lacking.addAll(lacking(selector.group(1), selector.group(2), grouped.isEmpty() ? shown : grouped));
+                missing.addAll(findMissing(selector.group(1), selector.group(2), grouped.isEmpty() ? resultLabels : grouped));
             }
         }
         if (!grouped.isEmpty()) {
-            shown.stream().filter(label -> !grouped.contains(label)).forEach(label -> lacking.add("by " + label));
+            resultLabels.stream().filter(label -> !grouped.contains(label)).forEach(label -> missing.add("by " + label));
         }
-        return lacking;
+        return missing;
     }
 
-    private List<String> lacking(String metric, String matchers, List<String> used) {
+    private List<String> findMissing(String metric, String matchers, List<String> used) {
         var labels = metrics.get(metric);
         if (labels == null) {
             return List.of(metric);
         }
-        List<String> lacking = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
         List<String> named = new ArrayList<>(used);
         for (MatchResult matcher : all(MATCHER, matchers)) {
             Set<String> values = labels.get(matcher.group(1));
             String value = matcher.group(3);
             if (values != null && matcher.group(2).equals("=") && !value.isEmpty() && !values.contains(value)) {
-                lacking.add(metric + "{" + matcher.group() + "}");
+                missing.add(metric + "{" + matcher.group() + "}");
             }
             // To ask for the series without a label is right whether or not others have it.
             if (!value.isEmpty() || !anyHas(matcher.group(1))) {
@@ -72,9 +72,9 @@ final class ScrapedSeries {
             }
         }
         named.stream()
-                .filter(label -> !OF_THE_TARGET.contains(label) && !labels.containsKey(label))
-                .forEach(label -> lacking.add(metric + "{" + label + "}"));
-        return lacking;
+                .filter(label -> !TARGET_LABELS.contains(label) && !labels.containsKey(label))
+                .forEach(label -> missing.add(metric + "{" + label + "}"));
+        return missing;
     }
 
     private boolean anyHas(String label) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.NodeTopology;
 import io.odradek.controller.image.config.HostPort;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.io.NioDisk;
@@ -36,11 +36,11 @@ final class StartupTest {
         properties = TestNode.properties(directory, 9093);
     }
 
-    private Directories open() throws StartupException {
-        return Directories.open(new NioDisk(), NodePlan.of(BrokerConfig.of(properties)), CONFIG);
+    private NodeDirectories open() throws StartupException {
+        return NodeDirectories.open(new NioDisk(), NodeTopology.of(BrokerConfig.of(properties)), CONFIG);
     }
 
-    private void refuses(String... parts) {
+    private void assertStartupFails(String... parts) {
         String message =
                 String.valueOf(assertThrows(StartupException.class, this::open).getMessage());
         for (String part : parts) {
@@ -50,36 +50,36 @@ final class StartupTest {
 
     @Test
     void anUnformattedDirectoryNamesTheExactCommand() {
-        refuses(directory.toString(), "bin/kafka-storage.sh format -t", "-c config/server.properties");
+        assertStartupFails(directory.toString(), "bin/kafka-storage.sh format -t", "-c config/server.properties");
     }
 
     @Test
-    void besideAFormattedDirectoryTheCommandKeepsToItsCluster() throws Exception {
+    void formatCommandReusesTheClusterIdOfAFormattedDirectory() throws Exception {
         Path blank = directory.resolve("blank");
         Path old = directory.resolve("old");
         properties.put("log.dirs", blank + "," + old);
         TestNode.format(old, TestNode.CLUSTER_ID, 1);
-        refuses(blank.toString(), "format --ignore-formatted -t " + TestNode.CLUSTER_ID);
+        assertStartupFails(blank.toString(), "format --ignore-formatted -t " + TestNode.CLUSTER_ID);
     }
 
     @Test
-    void aDirectoryOfAnotherNodeIsRefused() throws Exception {
+    void directoryOfAnotherNodeIsRejected() throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 2);
-        refuses("belongs to node 2", "node.id is 1");
+        assertStartupFails("belongs to node 2", "node.id is 1");
     }
 
     @Test
-    void directoriesOfTwoClustersAreRefused() throws Exception {
+    void directoriesOfTwoClustersAreRejected() throws Exception {
         Path second = directory.resolve("second");
         properties.put("log.dirs", directory + "," + second);
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         TestNode.format(second, "AAAAAAAAAAAAAAAAAAAAAQ", 1);
-        refuses("belongs to cluster AAAAAAAAAAAAAAAAAAAAAQ");
+        assertStartupFails("belongs to cluster AAAAAAAAAAAAAAAAAAAAAQ");
     }
 
     /** Whichever of its directories it is, and before anything is written into any. */
     @Test
-    void whatApacheKafkaLeftIsRefusedAndNotTouched() throws Exception {
+    void apacheKafkaDataDirectoryIsRejectedAndNotModified() throws Exception {
         Path own = directory.resolve("own");
         Path apaches = directory.resolve("apaches");
         properties.put("log.dirs", own + "," + apaches);
@@ -89,7 +89,7 @@ final class StartupTest {
         Files.writeString(partition.resolve("leader-epoch-checkpoint"), "0\n0\n");
         Files.writeString(partition.resolve("partition.metadata"), "version: 0\ntopic_id: g30A0qR4RB6XrbV5rJKiWQ");
         List<Path> before = everythingIn(directory);
-        refuses(apaches + " holds the data of Apache Kafka", "new, empty directory");
+        assertStartupFails(apaches + " holds the data of Apache Kafka", "new, empty directory");
         assertEquals(before, everythingIn(directory));
     }
 
@@ -100,34 +100,34 @@ final class StartupTest {
     }
 
     @Test
-    void aDirectoryThatIsNotThereIsLeftOut() throws Exception {
+    void missingDirectoryIsSkipped() throws Exception {
         Path second = directory.resolve("second");
         properties.put("log.dirs", second + "," + directory);
         properties.put("metadata.log.dir", directory.toString());
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        try (Directories found = open()) {
+        try (NodeDirectories found = open()) {
             assertEquals(Set.of(directory), found.ids().keySet());
         }
         properties.put("metadata.log.dir", second.toString());
-        refuses(second.toString(), "is not formatted");
+        assertStartupFails(second.toString(), "is not formatted");
     }
 
     @Test
-    void aDirectoryInUseIsRefusedUntilItIsLetGo() throws Exception {
+    void lockedDirectoryIsRejectedUntilItIsUnlocked() throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        try (Directories first = open()) {
+        try (NodeDirectories first = open()) {
             assertEquals(TestNode.CLUSTER_ID, first.clusterId());
-            refuses("is another node running on it?");
+            assertStartupFails("is another node running on it?");
         }
         open().close();
     }
 
-    private Quorum quorum() throws StartupException {
-        return Quorum.of(new NioDisk(), NodePlan.of(BrokerConfig.of(properties)));
+    private QuorumBootstrap quorum() throws StartupException {
+        return QuorumBootstrap.of(new NioDisk(), NodeTopology.of(BrokerConfig.of(properties)));
     }
 
     @Test
-    void configuredVotersAreFixed() throws Exception {
+    void configuredVotersFormAStaticQuorum() throws Exception {
         assertFalse(quorum().dynamic());
         assertEquals(1, quorum().voters().getFirst().id());
     }
@@ -143,7 +143,7 @@ final class StartupTest {
     }
 
     @Test
-    void initialVotersComeAndGoWhateverTheConfigurationSays() throws Exception {
+    void initialVotersFormADynamicQuorumRegardlessOfTheConfiguration() throws Exception {
         Files.createDirectories(directory);
         InitialVoters.parse("1@localhost:9093:lm_Mqj_ZThCZvzRCnLtdUg").write(new NioDisk(), directory);
         assertTrue(quorum().dynamic());
@@ -154,13 +154,13 @@ final class StartupTest {
     void argumentsAreReadAndOverridden() throws Exception {
         Path file = directory.resolve("s.properties");
         Files.writeString(file, "# comment\nnode.id=1\nlog.dirs = /a \n");
-        Arguments arguments =
-                Arguments.parse(new String[] {file.toString(), "--override", "node.id=7", "--override=x=a=b"});
-        assertEquals(Map.of("node.id", "7", "log.dirs", "/a", "x", "a=b"), arguments.properties());
+        ServerArguments serverArguments =
+                ServerArguments.parse(new String[] {file.toString(), "--override", "node.id=7", "--override=x=a=b"});
+        assertEquals(Map.of("node.id", "7", "log.dirs", "/a", "x", "a=b"), serverArguments.properties());
     }
 
     @Test
-    void wrongArgumentsAreRefused() throws Exception {
+    void invalidArgumentsAreRejected() throws Exception {
         Path file = directory.resolve("s.properties");
         Files.writeString(file, "node.id=1\n");
         String path = file.toString();
@@ -171,8 +171,8 @@ final class StartupTest {
             {path, "--override", "novalue"},
             {directory.resolve("missing").toString()}
         }) {
-            StartupException refusal = assertThrows(StartupException.class, () -> Arguments.parse(args));
-            assertTrue(String.valueOf(refusal.getMessage()).length() > 20);
+            StartupException error = assertThrows(StartupException.class, () -> ServerArguments.parse(args));
+            assertTrue(String.valueOf(error.getMessage()).length() > 20);
         }
     }
 }

@@ -89,7 +89,7 @@ final class TestNode {
     }
 
     /** Has a client be throttled, and one be refused: there is no series of either before. */
-    static void misbehave(Node node) throws Exception {
+    static void triggerThrottleAndError(Node node) throws Exception {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"), "client.id", "greedy");
         try (Admin admin = Admin.create(settings);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 final class BrokerConfigTest {
 
-    private static String refusal(String key, String value) {
+    private static String errorFor(String key, String value) {
         return String.valueOf(assertThrows(ConfigException.class, () -> BrokerConfig.of(Map.of(key, value)))
                 .getMessage());
     }
@@ -45,22 +45,22 @@ final class BrokerConfigTest {
     }
 
     @Test
-    void aValueThatNoDefaultCanStandForIsRefusedWithKeyTextAndRule() {
+    void invalidValueWithoutSafeDefaultIsRejectedWithKeyValueAndRule() {
         assertEquals(
                 "min.insync.replicas is '0': it must be a whole number, 1 or more.",
-                refusal("min.insync.replicas", "0"));
+                errorFor("min.insync.replicas", "0"));
         assertEquals(
-                "listeners is ':9092': ':9092' must have the form NAME://host:port.", refusal("listeners", ":9092"));
+                "listeners is ':9092': ':9092' must have the form NAME://host:port.", errorFor("listeners", ":9092"));
         assertEquals(
                 "listeners is 'A://h:99999': the port of 'h:99999' must be from 0 to 65535.",
-                refusal("listeners", "A://h:99999"));
+                errorFor("listeners", "A://h:99999"));
         assertEquals(
                 "controller.quorum.voters is 'one@h:1': 'one@h:1' must have the form id@host:port.",
-                refusal("controller.quorum.voters", "one@h:1"));
+                errorFor("controller.quorum.voters", "one@h:1"));
     }
 
     @Test
-    void anyOtherHasItsDefaultAndAWarning() {
+    void otherInvalidValuesFallBackToTheDefaultWithAWarning() {
         BrokerConfig config = BrokerConfig.of(Map.of("num.partitions", "many", "log.retention.ms", "1d", "a.b", "c"));
         assertEquals(1, config.get(ReplicationKeys.NUM_PARTITIONS));
         assertFalse(config.isSet(ReplicationKeys.NUM_PARTITIONS));
@@ -83,7 +83,7 @@ final class BrokerConfigTest {
 
     /** Files of other makes and other times are to start a node, too. */
     @Test
-    void oneWarningNamesWhatHasNoEffectAndWhatWasMeant() {
+    void oneWarningListsIgnoredKeysWithSuggestions() {
         assertEquals(
                 List.of("These keys have no effect here:"
                         + " cluster.id,"
@@ -109,16 +109,16 @@ final class BrokerConfigTest {
     }
 
     @Test
-    void aFileOfZooKeepersTimeIsToldTheNewWay() {
+    void zooKeeperConfigurationIsRejectedWithTheKraftKeys() {
         String message = String.valueOf(assertThrows(
                         ConfigException.class,
-                        () -> NodePlan.of(BrokerConfig.of(Map.of("zookeeper.connect", "localhost:2181"))))
+                        () -> NodeTopology.of(BrokerConfig.of(Map.of("zookeeper.connect", "localhost:2181"))))
                 .getMessage());
         assertTrue(message.contains("controller.quorum.voters"), message);
     }
 
     @Test
-    void whatIsNotSetAndHasNoDefaultIsAskedForInASentence() {
+    void missingRequiredKeyIsNamed() {
         String message = String.valueOf(assertThrows(
                         ConfigException.class, () -> BrokerConfig.of(Map.of()).get(NodeKeys.ROLES))
                 .getMessage());
@@ -126,7 +126,7 @@ final class BrokerConfigTest {
     }
 
     @Test
-    void aPathIsTakenAsItIsWrittenWithAWarning() {
+    void pathIsUsedLiterallyWithAWarning() {
         assertEquals(
                 List.of(
                         "The log directory \"/data\" is taken as it is written: its quotes are a part of the name; leave them out.",

@@ -1,14 +1,14 @@
 package io.odradek.broker.fetch;
 
-import static io.odradek.broker.fetch.TwoShards.FOLLOWER;
-import static io.odradek.broker.fetch.TwoShards.LEADER_EPOCH;
+import static io.odradek.broker.fetch.TwoShardBroker.FOLLOWER;
+import static io.odradek.broker.fetch.TwoShardBroker.LEADER_EPOCH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.net.TopicRights;
+import io.odradek.broker.net.TopicPermissions;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.wire.api.ErrorCode;
@@ -35,21 +35,21 @@ final class FetchSessionTest {
     private static final String TOPIC = "spool";
     private static final int CONSUMER = -1;
     private static final int LONG_MS = 10_000;
-    private static final int ROOM = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
     private static final int BATCH_BYTES = 100_000;
     private static final int TWO_BATCHES = 250_000;
 
-    private TwoShards broker;
+    private TwoShardBroker broker;
     private @Nullable FetchSession session;
 
     /** Partitions on the session's own shard, and one on another. */
     private int a;
 
     private int b;
-    private int far;
+    private int remote;
 
     FetchSessionTest() throws IOException {
-        broker = new TwoShards();
+        broker = new TwoShardBroker();
     }
 
     @BeforeEach
@@ -57,18 +57,18 @@ final class FetchSessionTest {
         broker.topics(List.of(1), TOPIC);
         a = broker.partition(TOPIC, true, 0);
         b = broker.partition(TOPIC, true, 1);
-        far = broker.partition(TOPIC, false, 0);
+        remote = broker.partition(TOPIC, false, 0);
     }
 
     /** One request, and its answer once there is one. */
-    private static final class Asked implements Responder {
+    private static final class CapturedResponse implements Responder {
         @Nullable
         FetchResponse response;
 
         @Override
-        public void reply(Response answer) {
+        public void reply(Response reply) {
             assertEquals(null, response, "answered twice");
-            response = (FetchResponse) answer;
+            response = (FetchResponse) reply;
         }
 
         @Override
@@ -77,11 +77,11 @@ final class FetchSessionTest {
         }
 
         @Override
-        public void close(String why) {
-            throw new AssertionError(why);
+        public void close(String reason) {
+            throw new AssertionError(reason);
         }
 
-        boolean isAnswered() {
+        boolean isComplete() {
             return response != null;
         }
 
@@ -116,74 +116,74 @@ final class FetchSessionTest {
     }
 
     /** A request to be, with what most tests want of it. */
-    private final class Fetch {
+    private final class FetchBuilder {
         private final FetchRequest.Builder request =
                 FetchRequest.builder().maxWaitMs(LONG_MS).minBytes(1).topics(List.of());
         private int follower = CONSUMER;
-        private int bytesMax = ROOM;
+        private int bytesMax = MAX_BYTES;
         private short version = 12;
         private String principal = "User:ANONYMOUS";
         private String host = "127.0.0.1";
         private @Nullable Object acls;
 
-        Fetch by(String who, Object judgedBy) {
-            principal = who;
-            acls = judgedBy;
+        FetchBuilder by(String user, Object aclVersion) {
+            principal = user;
+            acls = aclVersion;
             return this;
         }
 
-        Fetch host(String address) {
+        FetchBuilder host(String address) {
             host = address;
             return this;
         }
 
-        Fetch waitMs(int ms) {
+        FetchBuilder waitMs(int ms) {
             request.maxWaitMs(ms);
             return this;
         }
 
-        Fetch minBytes(int bytes) {
+        FetchBuilder minBytes(int bytes) {
             request.minBytes(bytes);
             return this;
         }
 
-        Fetch maxBytes(int bytes) {
+        FetchBuilder maxBytes(int bytes) {
             bytesMax = bytes;
             return this;
         }
 
-        Fetch follower() {
+        FetchBuilder follower() {
             follower = FOLLOWER;
-            request.replicaState(new FetchRequest.ReplicaState(FOLLOWER, TwoShards.epoch(2)));
+            request.replicaState(new FetchRequest.ReplicaState(FOLLOWER, TwoShardBroker.epoch(2)));
             return this;
         }
 
-        Fetch version(int newVersion) {
+        FetchBuilder version(int newVersion) {
             version = (short) newVersion;
             return this;
         }
 
-        Fetch epoch(int sessionEpoch) {
+        FetchBuilder epoch(int sessionEpoch) {
             request.sessionEpoch(sessionEpoch);
             return this;
         }
 
-        Fetch from(FetchPartition... partitions) {
+        FetchBuilder from(FetchPartition... partitions) {
             return fromTopic(TOPIC, partitions);
         }
 
-        Fetch fromTopic(String topic, FetchPartition... partitions) {
-            request.topics(List.of(new FetchTopic(topic, TwoShards.id(topic), List.of(partitions))));
+        FetchBuilder fromTopic(String topic, FetchPartition... partitions) {
+            request.topics(List.of(new FetchTopic(topic, TwoShardBroker.id(topic), List.of(partitions))));
             return this;
         }
 
-        Fetch forget(int partition) {
+        FetchBuilder forget(int partition) {
             request.forgottenTopicsData(
-                    List.of(new FetchRequest.ForgottenTopic(TOPIC, TwoShards.id(TOPIC), List.of(partition))));
+                    List.of(new FetchRequest.ForgottenTopic(TOPIC, TwoShardBroker.id(TOPIC), List.of(partition))));
             return this;
         }
 
-        FetchCall call(Responder responder, boolean first) {
+        PendingFetch call(Responder responder, boolean first) {
             RequestContext context = new RequestContext(
                     version,
                     "client",
@@ -194,26 +194,26 @@ final class FetchSessionTest {
                     new ManualShard(),
                     ClientSoftware.UNKNOWN,
                     acls,
-                    TopicRights.ALL);
-            return new FetchCall(context, request.build(), responder, follower, bytesMax, first, 7);
+                    TopicPermissions.ALL);
+            return new PendingFetch(context, request.build(), responder, follower, bytesMax, first, 7);
         }
 
         /** Sends it, in a session that begins with the first one. */
-        Asked send() {
-            Asked asked = sendOnly();
+        CapturedResponse send() {
+            CapturedResponse pending = sendOnly();
             broker.run();
-            return asked;
+            return pending;
         }
 
         /** The same, but nothing happens yet that takes another turn of a shard. */
-        Asked sendOnly() {
-            Asked asked = new Asked();
+        CapturedResponse sendOnly() {
+            CapturedResponse pending = new CapturedResponse();
             FetchSession existing = session;
-            FetchCall call = call(asked, existing == null);
+            PendingFetch call = call(pending, existing == null);
             FetchSession used = existing == null ? new FetchSession(7, broker.sessions(), call) : existing;
             session = used;
             used.submit(call);
-            return asked;
+            return pending;
         }
     }
 
@@ -222,7 +222,7 @@ final class FetchSessionTest {
     }
 
     private static FetchPartition at(int partition, long offset) {
-        return partition(partition, offset, ROOM);
+        return partition(partition, offset, MAX_BYTES);
     }
 
     /** A follower tells how far it has come, and does not start anew. */
@@ -245,15 +245,15 @@ final class FetchSessionTest {
 
     /** Another shard reads a new record for the session while none of its requests waits. */
     private void readAhead() {
-        new Fetch().waitMs(0).from(at(far, 0)).send();
-        broker.append(TOPIC, far);
+        new FetchBuilder().waitMs(0).from(at(remote, 0)).send();
+        broker.append(TOPIC, remote);
     }
 
     @Test
     void aRecordThatWasReadAheadIsNotServedAfterDeleteRecords() {
         readAhead();
-        broker.deleteRecords(TOPIC, far, 1);
-        PartitionData data = new Fetch().waitMs(0).send().partitions().get(far);
+        broker.deleteRecords(TOPIC, remote, 1);
+        PartitionData data = new FetchBuilder().waitMs(0).send().partitions().get(remote);
         assertEquals(
                 ErrorCode.OFFSET_OUT_OF_RANGE.code(),
                 Objects.requireNonNull(data).errorCode());
@@ -264,216 +264,216 @@ final class FetchSessionTest {
         broker.configuredTopic(TOPIC, "message.timestamp.type", "LogAppendTime");
         readAhead();
         broker.configuredTopic(TOPIC, "delivery.delay.ms", "60000");
-        assertEquals(List.of(), new Fetch().waitMs(0).send().batches().getOrDefault(far, List.of()));
+        assertEquals(List.of(), new FetchBuilder().waitMs(0).send().batches().getOrDefault(remote, List.of()));
     }
 
     // ------------------------------------------------------------------ epochs
 
     @Test
-    void epochsComeInTurn() {
-        new Fetch().waitMs(0).from(at(a, 0)).send();
+    void sessionEpochsMustBeConsecutive() {
+        new FetchBuilder().waitMs(0).from(at(a, 0)).send();
         assertEquals(
                 ErrorCode.INVALID_FETCH_SESSION_EPOCH,
-                session().advance(new Fetch().epoch(2).call(new Asked(), false)));
-        assertEquals(ErrorCode.NONE, session().advance(new Fetch().epoch(1).call(new Asked(), false)));
+                session().advance(new FetchBuilder().epoch(2).call(new CapturedResponse(), false)));
+        assertEquals(ErrorCode.NONE, session().advance(new FetchBuilder().epoch(1).call(new CapturedResponse(), false)));
         assertEquals(
                 ErrorCode.INVALID_FETCH_SESSION_EPOCH,
-                session().advance(new Fetch().epoch(1).call(new Asked(), false)),
+                session().advance(new FetchBuilder().epoch(1).call(new CapturedResponse(), false)),
                 "a request that came twice");
-        assertEquals(ErrorCode.NONE, session().advance(new Fetch().epoch(2).call(new Asked(), false)));
+        assertEquals(ErrorCode.NONE, session().advance(new FetchBuilder().epoch(2).call(new CapturedResponse(), false)));
     }
 
     /** ACLs can depend on the address, and a follower's session skips the check for Read. */
     @Test
     void aSessionIsNotContinuedFromAnotherAddressOrInAnotherRole() {
-        new Fetch().follower().waitMs(0).from(at(a, 0)).send();
-        for (Fetch other : List.of(new Fetch().follower().host("127.0.0.2"), new Fetch())) {
+        new FetchBuilder().follower().waitMs(0).from(at(a, 0)).send();
+        for (FetchBuilder other : List.of(new FetchBuilder().follower().host("127.0.0.2"), new FetchBuilder())) {
             assertEquals(
                     ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
-                    session().advance(other.epoch(1).call(new Asked(), false)));
+                    session().advance(other.epoch(1).call(new CapturedResponse(), false)));
         }
         assertEquals(
                 ErrorCode.NONE,
-                session().advance(new Fetch().follower().epoch(1).call(new Asked(), false)));
+                session().advance(new FetchBuilder().follower().epoch(1).call(new CapturedResponse(), false)));
     }
 
     /** A request names what is new to the session: the rest was judged by these ACLs, for this client. */
     @Test
-    void aSessionIsItsFoundersAndEndsWithTheAclsItWasJudgedBy() {
+    void sessionIsBoundToItsPrincipalAndAcls() {
         Object acls = new Object();
-        new Fetch().by("User:anna", acls).waitMs(0).from(at(a, 0)).send();
+        new FetchBuilder().by("User:anna", acls).waitMs(0).from(at(a, 0)).send();
         assertEquals(
                 ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
-                session().advance(new Fetch().by("User:otto", acls).epoch(1).call(new Asked(), false)));
+                session().advance(new FetchBuilder().by("User:otto", acls).epoch(1).call(new CapturedResponse(), false)));
         assertEquals(
                 ErrorCode.NONE,
-                session().advance(new Fetch().by("User:anna", acls).epoch(1).call(new Asked(), false)));
+                session().advance(new FetchBuilder().by("User:anna", acls).epoch(1).call(new CapturedResponse(), false)));
         assertEquals(
                 ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
                 session()
-                        .advance(new Fetch()
+                        .advance(new FetchBuilder()
                                 .by("User:anna", new Object())
                                 .epoch(2)
-                                .call(new Asked(), false)));
+                                .call(new CapturedResponse(), false)));
     }
 
     @Test
-    void namesOfTopicsAndIdsDoNotMixInOneSession() {
-        new Fetch().waitMs(0).from(at(a, 0)).send();
+    void topicNamesAndIdsCannotBeMixedInOneSession() {
+        new FetchBuilder().waitMs(0).from(at(a, 0)).send();
         assertEquals(
                 ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
-                session().advance(new Fetch().version(13).epoch(1).call(new Asked(), false)));
+                session().advance(new FetchBuilder().version(13).epoch(1).call(new CapturedResponse(), false)));
     }
 
     // ------------------------------------------------------------------ what is answered
 
     @Test
-    void onlyTheFirstAnswerNamesPartitionsWithoutNews() {
-        broker.append(TOPIC, far);
+    void onlyTheFirstResponseListsUnchangedPartitions() {
+        broker.append(TOPIC, remote);
         assertEquals(
-                Map.of(a, List.of(), b, List.of(), far, List.of(0L)),
-                new Fetch().from(at(a, 0), at(b, 0), at(far, 0)).send().batches());
+                Map.of(a, List.of(), b, List.of(), remote, List.of(0L)),
+                new FetchBuilder().from(at(a, 0), at(b, 0), at(remote, 0)).send().batches());
         broker.append(TOPIC, b);
-        assertEquals(Map.of(b, List.of(0L)), new Fetch().from(at(far, 1)).send().batches());
+        assertEquals(Map.of(b, List.of(0L)), new FetchBuilder().from(at(remote, 1)).send().batches());
     }
 
     @Test
-    void aConsumerIsSentRecordsUntilItNamesALaterOffset() {
+    void consumerIsSentRecordsUntilItFetchesALaterOffset() {
         broker.append(TOPIC, a);
-        assertEquals(Map.of(a, List.of(0L)), new Fetch().from(at(a, 0)).send().batches());
-        assertEquals(Map.of(a, List.of(0L)), new Fetch().send().batches());
-        assertEquals(Map.of(), new Fetch().waitMs(0).from(at(a, 1)).send().batches());
+        assertEquals(Map.of(a, List.of(0L)), new FetchBuilder().from(at(a, 0)).send().batches());
+        assertEquals(Map.of(a, List.of(0L)), new FetchBuilder().send().batches());
+        assertEquals(Map.of(), new FetchBuilder().waitMs(0).from(at(a, 1)).send().batches());
     }
 
     @Test
-    void aForgottenPartitionIsNotAnsweredAnyMore() {
-        new Fetch().waitMs(0).from(at(a, 0), at(b, 0)).send();
+    void forgottenPartitionIsNoLongerReturned() {
+        new FetchBuilder().waitMs(0).from(at(a, 0), at(b, 0)).send();
         broker.append(TOPIC, a);
         broker.append(TOPIC, b);
-        assertEquals(Map.of(b, List.of(0L)), new Fetch().forget(a).send().batches());
+        assertEquals(Map.of(b, List.of(0L)), new FetchBuilder().forget(a).send().batches());
         assertEquals(1, session().size());
     }
 
     @Test
-    void whoHadNoRoomIsFirstNextTime() {
+    void partitionThatDidNotFitGoesFirstInTheNextResponse() {
         int bytes = broker.append(TOPIC, a);
         broker.append(TOPIC, b);
-        new Fetch().waitMs(0).maxBytes(bytes).from(at(a, 0), at(b, 0)).send();
+        new FetchBuilder().waitMs(0).maxBytes(bytes).from(at(a, 0), at(b, 0)).send();
         broker.append(TOPIC, a);
-        Asked next = new Fetch().maxBytes(bytes).from(at(a, 1)).send();
+        CapturedResponse next = new FetchBuilder().maxBytes(bytes).from(at(a, 1)).send();
         assertEquals(List.of(0L), next.batches().get(b));
         assertEquals(
                 List.of(1L),
-                new Fetch().maxBytes(bytes).from(at(b, 1)).send().batches().get(a));
+                new FetchBuilder().maxBytes(bytes).from(at(b, 1)).send().batches().get(a));
     }
 
     /** Both are asked at once, before either can know what the other found. */
     @Test
-    void shardsShareTheRoomOfAnAnswer() {
+    void eventLoopsShareTheResponseByteLimit() {
         int bytes = broker.append(TOPIC, a);
-        broker.append(TOPIC, far);
+        broker.append(TOPIC, remote);
         assertEquals(
-                Map.of(far, List.of(0L), a, List.of()),
-                new Fetch().maxBytes(bytes).from(at(far, 0), at(a, 0)).send().batches());
+                Map.of(remote, List.of(0L), a, List.of()),
+                new FetchBuilder().maxBytes(bytes).from(at(remote, 0), at(a, 0)).send().batches());
     }
 
     @Test
-    void oneBatchIsSentHoweverLittleRoomThereIs() {
+    void oneBatchIsSentEvenIfItExceedsTheByteLimit() {
         broker.append(TOPIC, a);
         broker.append(TOPIC, a);
         assertEquals(
                 Map.of(a, List.of(0L)),
-                new Fetch().maxBytes(1).from(at(a, 0)).send().batches());
+                new FetchBuilder().maxBytes(1).from(at(a, 0)).send().batches());
     }
 
     // ------------------------------------------------------------------ when it is answered
 
     @Test
-    void aRequestWaitsForRecordsWhereverTheirPartitionLives() {
-        for (int partition : new int[] {a, far}) {
+    void requestWaitsForRecordsOnAnyEventLoop() {
+        for (int partition : new int[] {a, remote}) {
             session = null;
-            Asked asked = new Fetch().from(at(partition, 0)).send();
+            CapturedResponse pending = new FetchBuilder().from(at(partition, 0)).send();
             broker.advanceMs(LONG_MS - 1);
-            assertTrue(!asked.isAnswered());
+            assertTrue(!pending.isComplete());
             broker.append(TOPIC, partition);
-            assertEquals(Map.of(partition, List.of(0L)), asked.batches());
+            assertEquals(Map.of(partition, List.of(0L)), pending.batches());
         }
     }
 
     @Test
-    void aRequestWaitsUntilThereIsAsMuchAsItWants() {
+    void requestWaitsForMinBytes() {
         int bytes = broker.append(TOPIC, a);
-        Asked asked = new Fetch().minBytes(bytes + 1).from(at(a, 0)).send();
-        assertTrue(!asked.isAnswered());
+        CapturedResponse pending = new FetchBuilder().minBytes(bytes + 1).from(at(a, 0)).send();
+        assertTrue(!pending.isComplete());
         broker.append(TOPIC, a);
-        assertEquals(Map.of(a, List.of(0L, 1L)), asked.batches());
+        assertEquals(Map.of(a, List.of(0L, 1L)), pending.batches());
     }
 
     @Test
-    void aRequestIsAnsweredWithWhatThereIsWhenItsTimeIsUp() {
+    void requestReturnsAvailableDataAfterMaxWait() {
         int bytes = broker.append(TOPIC, a);
-        Asked asked = new Fetch().waitMs(300).minBytes(bytes + 1).from(at(a, 0)).send();
+        CapturedResponse pending = new FetchBuilder().waitMs(300).minBytes(bytes + 1).from(at(a, 0)).send();
         broker.advanceMs(299);
-        assertTrue(!asked.isAnswered());
+        assertTrue(!pending.isComplete());
         broker.advanceMs(1);
-        assertEquals(Map.of(a, List.of(0L)), asked.batches());
+        assertEquals(Map.of(a, List.of(0L)), pending.batches());
     }
 
     @Test
-    void anErrorIsToldAtOnce() {
-        Asked asked = new Fetch().minBytes(ROOM).from(at(a, 5)).send();
+    void errorIsReturnedImmediately() {
+        CapturedResponse pending = new FetchBuilder().minBytes(MAX_BYTES).from(at(a, 5)).send();
         assertEquals(
                 ErrorCode.OFFSET_OUT_OF_RANGE.code(),
-                Objects.requireNonNull(asked.partitions().get(a)).errorCode());
+                Objects.requireNonNull(pending.partitions().get(a)).errorCode());
     }
 
     @Test
     void aTopicThatWasUnknownIsFoundByTheNextRequest() {
-        Asked asked = new Fetch().fromTopic("later", at(0, 0)).send();
+        CapturedResponse pending = new FetchBuilder().fromTopic("later", at(0, 0)).send();
         assertEquals(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
-                Objects.requireNonNull(asked.partitions().get(0)).errorCode());
+                Objects.requireNonNull(pending.partitions().get(0)).errorCode());
         broker.topics(List.of(1), TOPIC, "later");
         broker.append("later", 0);
-        assertEquals(Map.of(0, List.of(0L)), new Fetch().send().batches());
+        assertEquals(Map.of(0, List.of(0L)), new FetchBuilder().send().batches());
     }
 
     @Test
-    void aConsumersNextRequestTakesThePlaceOfTheOneThatWaits() {
-        Asked first = new Fetch().from(at(a, 0)).send();
-        Asked second = new Fetch().send();
-        assertTrue(first.isAnswered());
-        assertTrue(!second.isAnswered());
+    void consumersNextRequestCompletesTheWaitingOne() {
+        CapturedResponse first = new FetchBuilder().from(at(a, 0)).send();
+        CapturedResponse second = new FetchBuilder().send();
+        assertTrue(first.isComplete());
+        assertTrue(!second.isComplete());
     }
 
     @Test
-    void aRequestThatComesWhileAnotherShardReadsIsAnsweredAfterwards() {
-        broker.append(TOPIC, far);
-        Asked first = new Fetch().from(at(far, 0)).sendOnly();
+    void requestThatArrivesDuringARemoteReadCompletesAfterIt() {
+        broker.append(TOPIC, remote);
+        CapturedResponse first = new FetchBuilder().from(at(remote, 0)).sendOnly();
         broker.runOwnShard();
-        Asked second = new Fetch().waitMs(0).from(at(far, 1)).sendOnly();
+        CapturedResponse second = new FetchBuilder().waitMs(0).from(at(remote, 1)).sendOnly();
         broker.runOwnShard();
-        assertTrue(!first.isAnswered() && !second.isAnswered());
+        assertTrue(!first.isComplete() && !second.isComplete());
         broker.run();
-        assertEquals(Map.of(far, List.of(0L)), first.batches());
+        assertEquals(Map.of(remote, List.of(0L)), first.batches());
         assertEquals(Map.of(), second.batches());
     }
 
     @Test
-    void recordsThatComeWhileAnotherShardFindsNothingAreSentAtOnce() {
-        Asked asked = new Fetch().from(at(a, 0), at(far, 0)).sendOnly();
+    void recordsAppendedDuringAnEmptyRemoteReadAreSentImmediately() {
+        CapturedResponse pending = new FetchBuilder().from(at(a, 0), at(remote, 0)).sendOnly();
         broker.appendOnly(TOPIC, a);
         broker.runOwnShard();
         broker.run();
 
-        assertEquals(Map.of(a, List.of(0L), far, List.of()), asked.batches());
+        assertEquals(Map.of(a, List.of(0L), remote, List.of()), pending.batches());
     }
 
     @Test
-    void whoWaitsIsAnsweredWhenTheSessionEnds() {
-        Asked asked = new Fetch().from(at(a, 0)).send();
+    void closingTheSessionCompletesWaitingRequests() {
+        CapturedResponse pending = new FetchBuilder().from(at(a, 0)).send();
         session().close();
-        assertEquals(Map.of(), asked.batches());
+        assertEquals(Map.of(), pending.batches());
     }
 
     // ------------------------------------------------------------------ followers
@@ -484,18 +484,18 @@ final class FetchSessionTest {
         for (int i = 0; i < partitions.length; i++) {
             named[i] = at(partitions[i], 0);
         }
-        Asked first = new Fetch().follower().from(named).send();
-        assertTrue(first.isAnswered(), "it needs the session's id to go on");
+        CapturedResponse first = new FetchBuilder().follower().from(named).send();
+        assertTrue(first.isComplete(), "it needs the session's id to go on");
     }
 
     @Test
     void aFollowerIsSentEachRecordOnce() {
         follow(a);
-        Asked first = new Fetch().follower().send();
-        Asked second = new Fetch().follower().send();
+        CapturedResponse first = new FetchBuilder().follower().send();
+        CapturedResponse second = new FetchBuilder().follower().send();
         broker.append(TOPIC, a);
         assertEquals(Map.of(a, List.of(0L)), first.batches());
-        assertTrue(!second.isAnswered());
+        assertTrue(!second.isComplete());
         broker.append(TOPIC, a);
         assertEquals(Map.of(a, List.of(1L)), second.batches());
     }
@@ -503,68 +503,68 @@ final class FetchSessionTest {
     @Test
     void threeRequestsOfAFollowerMayWait() {
         follow(a);
-        List<Asked> asked = new ArrayList<>();
+        List<CapturedResponse> pending = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            asked.add(new Fetch().follower().send());
+            pending.add(new FetchBuilder().follower().send());
         }
-        assertTrue(asked.stream().noneMatch(Asked::isAnswered));
-        new Fetch().follower().send();
+        assertTrue(pending.stream().noneMatch(CapturedResponse::isComplete));
+        new FetchBuilder().follower().send();
         assertEquals(
                 List.of(true, false, false),
-                asked.stream().map(Asked::isAnswered).toList());
+                pending.stream().map(CapturedResponse::isComplete).toList());
     }
 
     @Test
-    void aFollowerThatStartsAnewIsAnsweredAllThatWaited() {
+    void followerThatResetsAPositionCompletesAllWaitingRequests() {
         follow(a);
-        Asked first = new Fetch().follower().send();
-        Asked second = new Fetch().follower().send();
-        Asked anew = new Fetch().follower().from(at(b, 0)).send();
-        assertTrue(first.isAnswered() && second.isAnswered());
-        assertTrue(!anew.isAnswered());
+        CapturedResponse first = new FetchBuilder().follower().send();
+        CapturedResponse second = new FetchBuilder().follower().send();
+        CapturedResponse restarted = new FetchBuilder().follower().from(at(b, 0)).send();
+        assertTrue(first.isComplete() && second.isComplete());
+        assertTrue(!restarted.isComplete());
     }
 
     /** The follower's own progress commits the records, and no others follow to tell it so. */
     @Test
-    void aFollowerIsToldSoonThatItsLastRecordsAreCommitted() {
+    void followerSoonLearnsThatItsLastRecordsAreCommitted() {
         follow(a);
-        Asked records = new Fetch().follower().send();
+        CapturedResponse records = new FetchBuilder().follower().send();
         broker.append(TOPIC, a);
         assertEquals(0, Objects.requireNonNull(records.partitions().get(a)).highWatermark());
-        Asked next = new Fetch().follower().from(reached(a, 1)).send();
-        assertTrue(!next.isAnswered());
+        CapturedResponse next = new FetchBuilder().follower().from(reached(a, 1)).send();
+        assertTrue(!next.isComplete());
         broker.advanceMs(500);
         assertEquals(1, Objects.requireNonNull(next.partitions().get(a)).highWatermark());
     }
 
     @Test
-    void aThrottledFollowerGetsWhatWasWrittenBetweenItsTurnAndItsNextRequest() {
+    void throttledFollowerGetsRecordsWrittenBetweenItsGrantAndItsNextRequest() {
         broker.throttledTopic(TOPIC, 10_000);
         broker.append(TOPIC, a);
         assertEquals(
                 Map.of(a, List.of()),
-                new Fetch().follower().from(at(a, 0)).send().batches());
+                new FetchBuilder().follower().from(at(a, 0)).send().batches());
         broker.advanceMs(200);
         broker.append(TOPIC, a);
 
-        assertEquals(Map.of(a, List.of(0L, 1L)), new Fetch().follower().send().batches());
+        assertEquals(Map.of(a, List.of(0L, 1L)), new FetchBuilder().follower().send().batches());
     }
 
     /** The leader would otherwise stream to a log that it never compared, and believe nothing that the follower tells. */
     @Test
-    void aFollowersLogIsComparedEvenWhenTheAnswerIsFull() {
+    void followerIsCheckedForDivergenceEvenIfTheResponseIsFull() {
         follow(a);
         broker.append(TOPIC, a);
         broker.append(TOPIC, b);
         FetchPartition diverged =
                 at(b, 1).toBuilder().lastFetchedEpoch(LEADER_EPOCH - 1).build();
 
-        Asked asked = new Fetch().follower().maxBytes(1).from(diverged).send();
+        CapturedResponse pending = new FetchBuilder().follower().maxBytes(1).from(diverged).send();
 
-        assertEquals(Map.of(a, List.of(0L), b, List.of()), asked.batches());
+        assertEquals(Map.of(a, List.of(0L), b, List.of()), pending.batches());
         assertEquals(
                 0,
-                Objects.requireNonNull(asked.partitions().get(b))
+                Objects.requireNonNull(pending.partitions().get(b))
                         .divergingEpoch()
                         .endOffset());
     }
@@ -572,67 +572,67 @@ final class FetchSessionTest {
     // ------------------------------------------------------------------ what the page cache lacks
 
     /** Three batches each, of which a fetch with {@link #TWO_BATCHES} has to find the second's end. */
-    private void writeLongAgo(int... partitions) {
+    private void writeUncached(int... partitions) {
         for (int partition : partitions) {
             for (int i = 0; i < 3; i++) {
                 broker.appendOnly(TOPIC, partition, BATCH_BYTES);
             }
         }
-        broker.coolDown();
+        broker.dropPageCache();
     }
 
     @Test
-    void aConsumerThatDoesNotWaitIsSentColdRecordsAllTheSame() {
-        writeLongAgo(a, b, far);
-        Asked asked = new Fetch()
+    void consumerWithZeroMaxWaitStillGetsUncachedRecords() {
+        writeUncached(a, b, remote);
+        CapturedResponse pending = new FetchBuilder()
                 .waitMs(0)
                 .minBytes(0)
-                .from(partition(a, 0, TWO_BATCHES), partition(b, 2, TWO_BATCHES), partition(far, 0, TWO_BATCHES))
+                .from(partition(a, 0, TWO_BATCHES), partition(b, 2, TWO_BATCHES), partition(remote, 0, TWO_BATCHES))
                 .send();
-        assertEquals(Map.of(a, List.of(0L, 1L), b, List.of(2L), far, List.of(0L, 1L)), asked.batches());
+        assertEquals(Map.of(a, List.of(0L, 1L), b, List.of(2L), remote, List.of(0L, 1L)), pending.batches());
     }
 
     @Test
-    void coldPartitionsShareTheRoomOfAnAnswer() {
-        writeLongAgo(a, b);
-        Asked asked = new Fetch()
+    void uncachedPartitionsShareTheResponseByteLimit() {
+        writeUncached(a, b);
+        CapturedResponse pending = new FetchBuilder()
                 .maxBytes(TWO_BATCHES + BATCH_BYTES)
                 .from(partition(a, 0, TWO_BATCHES), partition(b, 0, TWO_BATCHES))
                 .send();
-        assertEquals(Map.of(a, List.of(0L, 1L), b, List.of(0L)), asked.batches());
+        assertEquals(Map.of(a, List.of(0L, 1L), b, List.of(0L)), pending.batches());
     }
 
     @Test
-    void aSessionThatEndsWhileTheDiskIsReadReadsNoMore() {
-        writeLongAgo(a, far);
-        broker.diskSticks();
-        Asked asked = new Fetch()
-                .from(partition(a, 0, TWO_BATCHES), partition(far, 0, TWO_BATCHES))
+    void sessionClosedDuringADiskReadReadsNoMore() {
+        writeUncached(a, remote);
+        broker.blockDisk();
+        CapturedResponse pending = new FetchBuilder()
+                .from(partition(a, 0, TWO_BATCHES), partition(remote, 0, TWO_BATCHES))
                 .send();
         session().close();
-        assertEquals(Map.of(), asked.batches());
-        long fetched = broker.fetched();
-        broker.diskGoesOn();
-        assertEquals(fetched, broker.fetched());
+        assertEquals(Map.of(), pending.batches());
+        long fetched = broker.fetchCount();
+        broker.unblockDisk();
+        assertEquals(fetched, broker.fetchCount());
     }
 
     @Test
     void aFollowerIsSentNewRecordsWhileOldOnesComeFromTheDisk() {
         broker.topics(List.of(1, FOLLOWER), TOPIC);
-        writeLongAgo(a);
-        broker.diskSticks();
-        new Fetch()
+        writeUncached(a);
+        broker.blockDisk();
+        new FetchBuilder()
                 .follower()
                 .waitMs(0)
                 .from(partition(a, 0, TWO_BATCHES), at(b, 0))
                 .send();
-        Asked first = new Fetch().follower().send();
+        CapturedResponse first = new FetchBuilder().follower().send();
         broker.append(TOPIC, b);
         assertEquals(List.of(0L), first.batches().get(b));
 
-        Asked second = new Fetch().follower().send();
-        assertTrue(!second.isAnswered());
-        broker.diskGoesOn();
+        CapturedResponse second = new FetchBuilder().follower().send();
+        assertTrue(!second.isComplete());
+        broker.unblockDisk();
         assertEquals(Map.of(a, List.of(0L, 1L)), second.batches());
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.broker.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.broker.net.PeerCalls;
+import io.odradek.broker.net.InterBrokerRequestSender;
 import io.odradek.broker.net.PeerClient;
 import io.odradek.broker.net.Shards;
 import io.odradek.wire.api.ApiKey;
@@ -21,8 +21,8 @@ final class ControlLoopConnectionTest {
         try (var shards = new Shards(1);
                 var peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             peer.setSoTimeout(10_000);
-            var address = new PeerCalls.Address(peer.getInetAddress().getHostAddress(), peer.getLocalPort());
-            var calls = new PeerCalls(shards.control(), new PeerClient(shards, "probe"), _ -> Optional.of(address));
+            var address = new InterBrokerRequestSender.Address(peer.getInetAddress().getHostAddress(), peer.getLocalPort());
+            var calls = new InterBrokerRequestSender(shards.control(), new PeerClient(shards, "probe"), _ -> Optional.of(address));
             shards.control()
                     .execute(() -> calls.call(1, ApiVersionsRequest.builder().build(), (short) 0, _ -> {}));
             try (Socket socket = peer.accept();

@@ -35,16 +35,16 @@ final class HealthTest {
              1 | 12   | 12  | '' | true  | ''
              2 | 23   | 2   | '' | true  | ''
             """)
-    void aBrokerWaitsOnlyForWhatWaitingMends(
-            int leader, String replicas, String isr, String adding, boolean caughtUp, String why) {
+    void brokerChecksFailOnlyForProblemsThatWaitingResolves(
+            int leader, String replicas, String isr, String adding, boolean caughtUp, String reason) {
         var partition = new PartitionImage(
                 0, ids(replicas), ids(isr), List.of(), List.of(), ids(adding), List.of(), leader, 1, 1, false);
         var topic = new TopicImage(new UUID(0, 9), "spool", TreePVector.singleton(partition));
         var health = new ReplicaHealth(ClusterImage.EMPTY.apply(1, 1, ImageRecords.topic(topic)), 1);
-        assertEquals(caughtUp, health.againstCaughtUp().isEmpty());
-        List<String> against = health.againstStop(_ -> 2);
-        assertEquals(why.isEmpty() ? 0 : 1, against.size(), against::toString);
-        assertTrue(against.toString().contains(why), against::toString);
+        assertEquals(caughtUp, health.catchUpProblems().isEmpty());
+        List<String> problems = health.stopProblems(_ -> 2);
+        assertEquals(reason.isEmpty() ? 0 : 1, problems.size(), problems::toString);
+        assertTrue(problems.toString().contains(reason), problems::toString);
     }
 
     @ParameterizedTest
@@ -60,14 +60,14 @@ final class HealthTest {
             234   | 4  | true  | true
             1     | '' | true  | true
             """)
-    void aControllerStaysWhileTheMajorityNeedsIt(String voters, String behind, boolean caughtUp, boolean mayStop) {
+    void controllerIsNotSafeToStopWhileTheMajorityNeedsIt(String voters, String behind, boolean caughtUp, boolean mayStop) {
         var health = new QuorumHealth(
                 ids(voters).stream()
                         .map(id -> new ReplicaState(
                                 id, Uuids.ZERO, 7, 60_000, ids(behind).contains(id) ? 50_000 : 60_000 - id))
                         .toList(),
                 1);
-        assertEquals(caughtUp, health.againstCaughtUp().isEmpty());
-        assertEquals(mayStop, health.againstStop().isEmpty());
+        assertEquals(caughtUp, health.catchUpProblems().isEmpty());
+        assertEquals(mayStop, health.stopProblems().isEmpty());
     }
 }

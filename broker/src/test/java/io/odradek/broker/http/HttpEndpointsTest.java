@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.odradek.broker.health.Probe;
+import io.odradek.broker.health.HealthCheck;
 import io.odradek.controller.image.config.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Timeout;
 final class HttpEndpointsTest {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final List<Socket> sockets = new ArrayList<>();
-    private HttpPort endpoints;
+    private HttpListener endpoints;
 
     @BeforeEach
     void open() throws IOException {
         Counter.builder("spools").register(registry).increment(7);
-        endpoints = HttpPort.open(
+        endpoints = HttpListener.open(
                 new HostPort("127.0.0.1", 0),
                 null,
                 Thread.ofVirtual().factory(),
-                new HttpEndpoints(() -> registry, probe -> probe == Probe.LIVE ? List.of() : List.of("It sleeps.")));
+                new HttpEndpoints(() -> registry, probe -> probe == HealthCheck.LIVE ? List.of() : List.of("It sleeps.")));
     }
 
     @AfterEach
@@ -60,7 +60,7 @@ final class HttpEndpointsTest {
         }
     }
 
-    private void everythingIsAnswered() throws IOException {
+    private void assertAllRoutesRespond() throws IOException {
         assertTrue(get("/health/live").endsWith("live\n"));
         assertTrue(get("/health/ready").startsWith("HTTP/1.1 503 "));
         assertTrue(get("/health/ready").endsWith("\nnot ready\n"));
@@ -70,30 +70,30 @@ final class HttpEndpointsTest {
     }
 
     @Test
-    void requestsThatStopHalfWayHoldNobodyUp() throws IOException {
+    void stalledRequestsDoNotBlockOthers() throws IOException {
         for (int i = 0; i < 300; i++) {
             send(i % 2 == 0 ? "GET /metrics HTTP/1.1\r\nHost:" : "G");
             if (i % 50 == 0) {
-                everythingIsAnswered();
+                assertAllRoutesRespond();
             }
         }
-        everythingIsAnswered();
+        assertAllRoutesRespond();
     }
 
     @Test
-    void norDoBodiesThatNeverCome() throws IOException {
+    void missingRequestBodiesDoNotBlockOthers() throws IOException {
         for (int i = 0; i < 150; i++) {
             send("POST /metrics HTTP/1.1\r\nHost: me\r\nContent-Length: 1000\r\n\r\n");
         }
-        everythingIsAnswered();
+        assertAllRoutesRespond();
     }
 
     @Test
-    void oneHalfSentRequestIsAnsweredWhenTheRestComes() throws IOException {
+    void partialRequestIsServedWhenTheRestArrives() throws IOException {
         Socket slow = send("GET /health/live HTTP/1.1\r\nConnection: close\r\n");
-        everythingIsAnswered();
+        assertAllRoutesRespond();
         slow.getOutputStream().write("\r\n".getBytes(StandardCharsets.US_ASCII));
-        String answer = new String(slow.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals("live", answer.lines().toList().getLast());
+        String response = new String(slow.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals("live", response.lines().toList().getLast());
     }
 }

@@ -33,34 +33,34 @@ final class CoordinatorBudgetTest {
         return account;
     }
 
-    private static void assertFree(long bytes, CoordinatorBudget.Account account, Demand demand) {
-        assertTrue(account.allows(demand, bytes - 1));
-        assertFalse(account.allows(demand, bytes + 1));
+    private static void assertFree(long bytes, CoordinatorBudget.Account account, AllocationKind kind) {
+        assertTrue(account.allows(kind, bytes - 1));
+        assertFalse(account.allows(kind, bytes + 1));
     }
 
     @Test
     void aBrokerLeavesMemoryForThePartitionsItMayTakeOver() {
         var first = load(3, 100);
-        assertFree(650, first, Demand.NEW);
-        assertFree(1_900, first, Demand.GROWTH);
+        assertFree(650, first, AllocationKind.NEW);
+        assertFree(1_900, first, AllocationKind.GROWTH);
         for (int i = 0; i < 5; i++) {
             var _ = load(3, 0);
         }
-        assertFree(5_900, first, Demand.GROWTH);
+        assertFree(5_900, first, AllocationKind.GROWTH);
     }
 
     @Test
     void partitionsGetLargerSharesInALargerCluster() {
-        assertFree(1_500, load(6, 0), Demand.NEW);
+        assertFree(1_500, load(6, 0), AllocationKind.NEW);
     }
 
     @Test
     void storedStateLoadsAboveTheLimitAndIsReleasedWithItsShare() {
         var small = load(3, 0);
         var large = load(3, 10_000);
-        assertFalse(small.allows(Demand.GROWTH, 1));
+        assertFalse(small.allows(AllocationKind.GROWTH, 1));
         large.close();
         assertEquals(0, heap.usedBytes());
-        assertFree(750, small, Demand.NEW);
+        assertFree(750, small, AllocationKind.NEW);
     }
 }

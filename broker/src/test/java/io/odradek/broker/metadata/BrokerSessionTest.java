@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.metadata.FakeTransport.Opened;
+import io.odradek.broker.metadata.FakeTransport.OpenedStream;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
@@ -31,14 +31,14 @@ final class BrokerSessionTest {
     private final ManualShard shard = new ManualShard();
     private final FakeTransport transport = new FakeTransport();
     private final MetadataView view = new MetadataView();
-    private final SlowMemory memory = new SlowMemory();
+    private final FakeServedOffsetStore servedOffsets = new FakeServedOffsetStore();
     private final BrokerSession session = new BrokerSession(
             shard,
             transport,
             view,
-            memory,
+            servedOffsets,
             new ReplicaReportQueue(),
-            new SessionSettings(
+            new BrokerSessionSettings(
                     "cluster",
                     1,
                     new UUID(1, 2),
@@ -56,7 +56,7 @@ final class BrokerSessionTest {
             _ -> {});
 
     /** Directories that remember when the test says so. */
-    private static final class SlowMemory implements DirectoryMemory {
+    private static final class FakeServedOffsetStore implements ServedOffsetStore {
         private final List<Long> offsets = new ArrayList<>();
         private Consumer<Boolean> done = _ -> {};
         private boolean slow;
@@ -68,44 +68,44 @@ final class BrokerSessionTest {
         }
 
         @Override
-        public void joined(String history) {}
+        public void setHistory(String history) {}
 
         @Override
-        public boolean isOutdated() {
+        public boolean hasNewRecords() {
             return outdated;
         }
 
         @Override
-        public void remember(long metadataOffset, Consumer<Boolean> told) {
+        public void persist(long metadataOffset, Consumer<Boolean> callback) {
             offsets.add(metadataOffset);
-            done = told;
+            done = callback;
             if (!slow) {
-                told.accept(true);
+                callback.accept(true);
             }
         }
     }
 
-    private Opened<SessionRequest, SessionResponse> stream() {
+    private OpenedStream<SessionRequest, SessionResponse> stream() {
         return transport.sessions.getLast();
     }
 
-    private void answer(SessionResponse.Builder response) {
-        stream().incoming.message(response.build());
+    private void respond(SessionResponse.Builder response) {
+        stream().listener.onMessage(response.build());
         shard.run();
     }
 
     private void registered(long epoch, long unfenceAt) {
-        answer(SessionResponse.newBuilder()
+        respond(SessionResponse.newBuilder()
                 .setRegistered(Registered.newBuilder().setBrokerEpoch(epoch).setUnfenceAtOffset(unfenceAt)));
     }
 
     private void ack(boolean fenced, boolean shutDown) {
-        answer(SessionResponse.newBuilder()
+        respond(SessionResponse.newBuilder()
                 .setHeartbeatAck(HeartbeatAck.newBuilder().setFenced(fenced).setShouldShutDown(shutDown)));
     }
 
-    private void refused(ErrorCode error) {
-        answer(SessionResponse.newBuilder()
+    private void reject(ErrorCode error) {
+        respond(SessionResponse.newBuilder()
                 .setRefused(Refused.newBuilder().setErrorCode(error.code()).setMessage("because of " + error)));
     }
 
@@ -121,22 +121,22 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void nobodyCountsOnItBeforeItsDirectoriesRememberThisLife() {
-        memory.slow = true;
+    void staysFencedUntilItsDirectoriesPersistThisIncarnation() {
+        servedOffsets.slow = true;
         start();
         assertEquals(17, stream().last().getRegister().getServed(0).getOffset());
         registered(42, 10);
         assertTrue(stream().last().getHeartbeat().getWantFence());
         assertEquals(0, stream().last().getHeartbeat().getServedOffset());
         ack(true, false);
-        memory.done.accept(true);
+        servedOffsets.done.accept(true);
         shard.run();
         assertFalse(stream().last().getHeartbeat().getWantFence());
         assertEquals(42, stream().last().getHeartbeat().getServedOffset());
     }
 
     @Test
-    void itsDirectoriesRememberNowAndThenWhileTheyTakeRecords() {
+    void servedOffsetIsPersistedPeriodicallyWhileRecordsAreAppended() {
         start();
         registered(42, 10);
         metadataReaches(50);
@@ -145,17 +145,17 @@ final class BrokerSessionTest {
             shard.advanceMs(HEARTBEAT_MS);
             ack(false, false);
         }
-        assertEquals(List.of(42L), memory.offsets, "nothing was written");
-        memory.outdated = true;
+        assertEquals(List.of(42L), servedOffsets.offsets, "nothing was written");
+        servedOffsets.outdated = true;
         shard.advanceMs(HEARTBEAT_MS);
         ack(false, false);
         shard.advanceMs(HEARTBEAT_MS);
-        assertEquals(List.of(42L, 50L), memory.offsets);
+        assertEquals(List.of(42L, 50L), servedOffsets.offsets);
         assertEquals(50, stream().last().getHeartbeat().getServedOffset());
     }
 
     @Test
-    void itSaysAtOnceThatItKnowsWhatAClientWaitsFor() {
+    void heartbeatsImmediatelyWhenTheControllerAwaitsItsMetadataOffset() {
         start();
         registered(42, 10);
         metadataReaches(50);
@@ -164,10 +164,10 @@ final class BrokerSessionTest {
         metadataReaches(51);
         assertEquals(before, stream().sent.size());
         metadataReaches(52);
-        view.awaited();
+        view.notifyAckRequested();
         assertEquals(52, stream().last().getHeartbeat().getMetadataOffset());
         metadataReaches(53);
-        view.awaited();
+        view.notifyAckRequested();
         assertEquals(before + 1, stream().sent.size(), "one at a time");
         ack(false, false);
         assertEquals(53, stream().last().getHeartbeat().getMetadataOffset());
@@ -200,7 +200,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void isInServiceWhileUnfencedAndHeard() {
+    void isInServiceWhileUnfencedAndHeartbeatsAreAcknowledged() {
         start();
         registered(42, 0);
         assertFalse(inService(), "not unfenced yet");
@@ -212,7 +212,7 @@ final class BrokerSessionTest {
         shard.advanceMs(HEARTBEAT_MS);
         ack(false, false);
         assertTrue(inService());
-        stream().incoming.ended("its controller died");
+        stream().listener.onEnded("its controller died");
         shard.run();
         assertTrue(inService(), "another takes it in soon");
         shard.advanceMs(1500);
@@ -220,7 +220,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void isOutOfServiceAfterItWasFrozenUntilAControllerHeardIt() {
+    void isOutOfServiceAfterAPauseUntilAHeartbeatIsAcknowledged() {
         start();
         registered(42, 0);
         ack(false, false);
@@ -228,7 +228,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void isOutOfServiceAsSoonAsItIsToStop() {
+    void isOutOfServiceAsSoonAsShutdownBegins() {
         start();
         registered(42, 0);
         ack(false, false);
@@ -239,7 +239,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void speaksInTurnAndAtTheInterval() {
+    void sendsOneHeartbeatAtATimeAtTheInterval() {
         start();
         registered(42, 0);
         ack(false, false);
@@ -254,11 +254,11 @@ final class BrokerSessionTest {
     }
 
     /** A session whose last heartbeat was not answered for three of them. */
-    private Opened<SessionRequest, SessionResponse> silentController() {
+    private OpenedStream<SessionRequest, SessionResponse> silentController() {
         start();
         registered(42, 0);
         ack(false, false);
-        Opened<SessionRequest, SessionResponse> silent = stream();
+        OpenedStream<SessionRequest, SessionResponse> silent = stream();
         shard.advanceMs(HEARTBEAT_MS + 3 * HEARTBEAT_MS - 1);
         assertEquals(1, transport.sessions.size());
         shard.advanceMs(1);
@@ -267,27 +267,27 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void whileItsControllerIsSilentTheOthersAreAskedUntilOneLeads() {
+    void triesOtherControllersWhileItsControllerIsUnresponsive() {
         var silent = silentController();
         assertEquals(42, stream().last().getRegister().getPreviousBrokerEpoch());
-        stream().incoming.ended("not the active controller");
+        stream().listener.onEnded("not the active controller");
         shard.advanceMs(RETRY_MS);
         assertEquals(3, transport.sessions.size());
         assertFalse(silent.cancelled, "it may only be slow, and would fence this broker");
         registered(42, 0);
-        assertTrue(silent.forsaken);
+        assertTrue(silent.aborted);
         assertTrue(stream().last().hasHeartbeat());
         ack(false, false);
-        stream().incoming.ended("reset");
+        stream().listener.onEnded("reset");
         shard.advanceMs(RETRY_MS);
         assertEquals(4, transport.sessions.size(), "the new session is minded like the old one");
     }
 
     @Test
-    void aLateAnswerEndsTheSearch() {
+    void lateResponseEndsTheSearch() {
         var slow = silentController();
         var other = stream();
-        slow.incoming.message(SessionResponse.newBuilder()
+        slow.listener.onMessage(SessionResponse.newBuilder()
                 .setHeartbeatAck(HeartbeatAck.getDefaultInstance())
                 .build());
         assertTrue(other.cancelled);
@@ -301,7 +301,7 @@ final class BrokerSessionTest {
         start();
         registered(42, 0);
         ack(false, false);
-        stream().incoming.ended("reset");
+        stream().listener.onEnded("reset");
         shard.advanceMs(RETRY_MS);
         assertEquals(2, transport.sessions.size());
         assertEquals(42, stream().last().getRegister().getPreviousBrokerEpoch());
@@ -311,46 +311,46 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void isCountedOnNoLongerThanTheControllersAreSurelyPatient() {
-        assertFalse(session.isCountedOn(shard.nanoTime()));
+    void leaseExpiresBeforeTheControllerCanFenceTheBroker() {
+        assertFalse(session.hasLease(shard.nanoTime()));
         start();
         registered(42, 0);
         metadataReaches(42);
-        assertFalse(session.isCountedOn(shard.nanoTime()));
-        long heard = shard.nanoTime();
+        assertFalse(session.hasLease(shard.nanoTime()));
+        long sentNanos = shard.nanoTime();
         shard.advanceMs(100);
         ack(false, false);
-        assertTrue(session.isCountedOn(heard + 1_499_000_000L));
-        assertFalse(session.isCountedOn(heard + 1_500_000_000L), "silence counts from the request");
-        stream().incoming.ended("reset");
-        assertFalse(session.isCountedOn(shard.nanoTime()));
+        assertTrue(session.hasLease(sentNanos + 1_499_000_000L));
+        assertFalse(session.hasLease(sentNanos + 1_500_000_000L), "silence counts from the request");
+        stream().listener.onEnded("reset");
+        assertFalse(session.hasLease(shard.nanoTime()));
         shard.advanceMs(RETRY_MS);
         registered(42, 0);
-        assertFalse(session.isCountedOn(shard.nanoTime()), "it may have been fenced meanwhile");
+        assertFalse(session.hasLease(shard.nanoTime()), "it may have been fenced meanwhile");
         ack(false, false);
-        assertTrue(session.isCountedOn(shard.nanoTime()));
+        assertTrue(session.hasLease(shard.nanoTime()));
         shard.advanceMs(HEARTBEAT_MS);
         ack(true, false);
-        assertFalse(session.isCountedOn(shard.nanoTime()));
+        assertFalse(session.hasLease(shard.nanoTime()));
     }
 
     @Test
-    void isNotCountedOnWhileItLacksWhatTheControllerHadDecided() {
+    void hasNoLeaseWhileItsMetadataIsBehind() {
         start();
         registered(42, 0);
         metadataReaches(42);
-        answer(SessionResponse.newBuilder()
+        respond(SessionResponse.newBuilder()
                 .setHeartbeatAck(HeartbeatAck.newBuilder().setMetadataOffset(43)));
-        assertFalse(session.isCountedOn(shard.nanoTime()), "others may lead since");
+        assertFalse(session.hasLease(shard.nanoTime()), "others may lead since");
         metadataReaches(43);
-        assertTrue(session.isCountedOn(shard.nanoTime()));
+        assertTrue(session.hasLease(shard.nanoTime()));
     }
 
     @Test
-    void registersAnewWhenItsEpochIsForgotten() {
+    void registersAgainWhenItsEpochIsStale() {
         start();
         registered(42, 0);
-        refused(ErrorCode.STALE_BROKER_EPOCH);
+        reject(ErrorCode.STALE_BROKER_EPOCH);
         shard.advanceMs(REFUSED_RETRY_MS);
         assertEquals(-1, stream().last().getRegister().getPreviousBrokerEpoch());
         registered(57, 0);
@@ -358,9 +358,9 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void aWrongClusterIsFinal() {
+    void wrongClusterIdIsFatal() {
         start();
-        refused(ErrorCode.INCONSISTENT_CLUSTER_ID);
+        reject(ErrorCode.INCONSISTENT_CLUSTER_ID);
         shard.advanceMs(100_000);
         assertEquals(1, transport.sessions.size());
         CompletionException failure =
@@ -369,11 +369,11 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void aDuplicateIdIsGivenUpOnceTheOtherSessionCannotBeAnOldOne() {
+    void duplicateIdIsFatalAfterTheSessionTimeout() {
         start();
         for (int i = 0; i < 2000 && !session.unfenced().isDone(); i++) {
             if (!stream().cancelled) {
-                refused(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
+                reject(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
             }
             shard.advanceMs(RETRY_MS);
         }
@@ -388,10 +388,10 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void aStartWithoutAnyControllerEndsAfterTheTimeout() {
+    void startupWithoutAControllerFailsAfterTheTimeout() {
         start();
         for (int i = 0; i < 10_000 && !session.unfenced().isDone(); i++) {
-            stream().incoming.ended("UNAVAILABLE");
+            stream().listener.onEnded("UNAVAILABLE");
             shard.advanceMs(RETRY_MS);
         }
         CompletionException failure =
@@ -401,7 +401,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void saysGoodbyeOnceItsLeadershipsHaveMoved() {
+    void controlledShutdownClosesTheSessionOnceLeadershipHasMoved() {
         start();
         registered(42, 0);
         ack(false, false);
@@ -419,7 +419,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void aShutdownNobodyAnswersEndsInTime() {
+    void controlledShutdownWithoutAResponseTimesOut() {
         start();
         registered(42, 0);
         ack(false, false);
@@ -431,7 +431,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void aShutdownWithoutControllersIsGivenUpSoon() {
+    void controlledShutdownWithoutControllersEndsEarly() {
         start();
         registered(42, 0);
         ack(false, false);
@@ -439,7 +439,7 @@ final class BrokerSessionTest {
         shard.run();
         for (int i = 0; i < 200; i++) {
             if (!stream().cancelled) {
-                stream().incoming.ended("UNAVAILABLE");
+                stream().listener.onEnded("UNAVAILABLE");
             }
             shard.advanceMs(RETRY_MS);
         }
@@ -447,7 +447,7 @@ final class BrokerSessionTest {
     }
 
     @Test
-    void aBrokerThatNeverRegisteredShutsDownAtOnce() {
+    void unregisteredBrokerShutsDownImmediately() {
         start();
         var done = session.shutDown(60_000);
         shard.run();

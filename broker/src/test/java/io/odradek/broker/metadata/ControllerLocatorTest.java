@@ -34,7 +34,7 @@ final class ControllerLocatorTest {
     }
 
     @Test
-    void beginsWhereItIsToldAndFollowsAHintAtOnce() {
+    void startsAtTheGivenIndexAndFollowsAHintImmediately() {
         assertEquals(B, locator.target());
         assertTrue(locator.notController(B, leader(3, C, 5)));
         assertEquals(C, locator.target());
@@ -48,17 +48,17 @@ final class ControllerLocatorTest {
     }
 
     @Test
-    void asksEveryoneWhileNobodyKnows() {
-        Set<HostPort> asked = new HashSet<>();
+    void triesEveryControllerWhileTheLeaderIsUnknown() {
+        Set<HostPort> tried = new HashSet<>();
         for (int i = 0; i < 3; i++) {
-            asked.add(locator.target());
+            tried.add(locator.target());
             locator.notController(locator.target(), unknown());
         }
-        assertEquals(Set.of(A, B, C), asked);
+        assertEquals(Set.of(A, B, C), tried);
     }
 
     @Test
-    void aLateAnswerFromAnotherChangesNothing() {
+    void lateResponseFromAnotherControllerChangesNothing() {
         locator.notController(B, leader(3, C, 5));
         assertTrue(locator.notController(A, leader(2, B, 9)));
         locator.unreachable(A);
@@ -76,17 +76,17 @@ final class ControllerLocatorTest {
     }
 
     @Test
-    void whoReplacedTheConfiguredControllersIsTriedFirst() {
+    void reportedControllersAreTriedBeforeConfiguredOnes() {
         HostPort d = new HostPort("d", 1);
         HostPort e = new HostPort("e", 1);
-        locator.learn(List.of(controller(4, d), controller(5, e)));
+        locator.updateControllers(List.of(controller(4, d), controller(5, e)));
         locator.unreachable(B);
-        locator.learn(List.of(controller(5, e)));
+        locator.updateControllers(List.of(controller(5, e)));
         assertEquals(List.of(e, A, B, C), locator.known());
         locator.unreachable(C);
         assertEquals(e, locator.target());
         locator.unreachable(e);
-        locator.learn(List.of());
+        locator.updateControllers(List.of());
         assertTrue(locator.known().contains(e));
     }
 
@@ -99,19 +99,19 @@ final class ControllerLocatorTest {
     }
 
     @Test
-    void namesAllButTheOneThatIsSilentInTurn() {
+    void rotatesThroughAllButTheSessionController() {
         assertEquals(B, locator.target());
-        var named = List.of(locator.another(), locator.another(), locator.another());
+        var named = List.of(locator.nextCandidate(), locator.nextCandidate(), locator.nextCandidate());
         assertEquals(List.of(Optional.of(C), Optional.of(A), Optional.of(C)), named);
         assertEquals(B, locator.target());
-        assertEquals(Optional.empty(), new ControllerLocator(List.of(A), 0).another());
+        assertEquals(Optional.empty(), new ControllerLocator(List.of(A), 0).nextCandidate());
     }
 
     @Test
     void theSearchForASessionIncludesALeaderThatAnotherCallHasFound() {
         var two = new ControllerLocator(List.of(A, B), 0);
-        two.sessionAt(A);
+        two.setSessionController(A);
         two.unreachable(A);
-        assertEquals(Optional.of(B), two.another());
+        assertEquals(Optional.of(B), two.nextCandidate());
     }
 }

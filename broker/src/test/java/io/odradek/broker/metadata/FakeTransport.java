@@ -18,15 +18,15 @@ import java.util.concurrent.CompletableFuture;
 /** A control transport whose other end is the test. */
 public final class FakeTransport implements ControlTransport {
     /** One opened stream: what was sent, and the ear of the sender. */
-    public static final class Opened<Q, R> implements Stream<Q> {
+    public static final class OpenedStream<Q, R> implements Stream<Q> {
         public final List<Q> sent = new ArrayList<>();
-        public final Incoming<R> incoming;
+        public final StreamListener<R> listener;
         public boolean completed;
         public boolean cancelled;
-        public boolean forsaken;
+        public boolean aborted;
 
-        Opened(Incoming<R> incoming) {
-            this.incoming = incoming;
+        OpenedStream(StreamListener<R> listener) {
+            this.listener = listener;
         }
 
         @Override
@@ -45,8 +45,8 @@ public final class FakeTransport implements ControlTransport {
         }
 
         @Override
-        public void forsake() {
-            forsaken = true;
+        public void abortConnection() {
+            aborted = true;
             cancel();
         }
 
@@ -55,11 +55,11 @@ public final class FakeTransport implements ControlTransport {
         }
     }
 
-    public final List<Opened<SessionRequest, SessionResponse>> sessions = new ArrayList<>();
-    public final List<Opened<MetadataRequest, MetadataUpdate>> metadata = new ArrayList<>();
+    public final List<OpenedStream<SessionRequest, SessionResponse>> sessions = new ArrayList<>();
+    public final List<OpenedStream<MetadataRequest, MetadataUpdate>> metadata = new ArrayList<>();
     public final List<ForwardRequest> forwarded = new ArrayList<>();
-    public final List<CompletableFuture<ForwardResponse>> forwardAnswers = new ArrayList<>();
-    public final List<CompletableFuture<AllocateProducerIdsResponse>> idAnswers = new ArrayList<>();
+    public final List<CompletableFuture<ForwardResponse>> forwardResponses = new ArrayList<>();
+    public final List<CompletableFuture<AllocateProducerIdsResponse>> idResponses = new ArrayList<>();
 
     @Override
     public CompletableFuture<AlterPartitionResponse> alterPartition(AlterPartitionRequest request) {
@@ -68,37 +68,37 @@ public final class FakeTransport implements ControlTransport {
 
     @Override
     public CompletableFuture<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request) {
-        CompletableFuture<AllocateProducerIdsResponse> answer = new CompletableFuture<>();
-        idAnswers.add(answer);
-        return answer;
+        CompletableFuture<AllocateProducerIdsResponse> response = new CompletableFuture<>();
+        idResponses.add(response);
+        return response;
     }
 
     @Override
     public CompletableFuture<ForwardResponse> forward(ForwardRequest request, long timeoutMs) {
-        CompletableFuture<ForwardResponse> answer = new CompletableFuture<>();
+        CompletableFuture<ForwardResponse> response = new CompletableFuture<>();
         forwarded.add(request);
-        forwardAnswers.add(answer);
-        return answer;
+        forwardResponses.add(response);
+        return response;
     }
 
     @Override
-    public Stream<SessionRequest> session(Incoming<SessionResponse> incoming) {
-        Opened<SessionRequest, SessionResponse> opened = new Opened<>(incoming);
-        sessions.add(opened);
-        return opened;
+    public Stream<SessionRequest> session(StreamListener<SessionResponse> listener) {
+        OpenedStream<SessionRequest, SessionResponse> openedStream = new OpenedStream<>(listener);
+        sessions.add(openedStream);
+        return openedStream;
     }
 
     @Override
-    public Optional<Stream<SessionRequest>> sessionElsewhere(Incoming<SessionResponse> incoming) {
-        return Optional.of(session(incoming));
+    public Optional<Stream<SessionRequest>> sessionWithAnotherController(StreamListener<SessionResponse> listener) {
+        return Optional.of(session(listener));
     }
 
     @Override
-    public Stream<MetadataRequest> metadata(MetadataRequest request, Incoming<MetadataUpdate> incoming) {
-        Opened<MetadataRequest, MetadataUpdate> opened = new Opened<>(incoming);
-        opened.sent.add(request);
-        metadata.add(opened);
-        return opened;
+    public Stream<MetadataRequest> metadata(MetadataRequest request, StreamListener<MetadataUpdate> listener) {
+        OpenedStream<MetadataRequest, MetadataUpdate> openedStream = new OpenedStream<>(listener);
+        openedStream.sent.add(request);
+        metadata.add(openedStream);
+        return openedStream;
     }
 
     @Override

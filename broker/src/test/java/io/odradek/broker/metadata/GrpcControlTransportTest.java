@@ -38,7 +38,7 @@ final class GrpcControlTransportTest {
     /** So many topics may one request create. */
     private static final int TOPICS = 10_000;
 
-    private static ByteString answerOfManyTopics() {
+    private static ByteString responseWithManyTopics() {
         List<CreatableTopicConfigs> configs = new ArrayList<>();
         for (ResourceKey<?> key : TopicKeys.all().values()) {
             @Nullable String value = key.key().defaultText();
@@ -57,15 +57,15 @@ final class GrpcControlTransportTest {
     }
 
     @Test
-    void theLargestAnswerIsTaken() throws Exception {
-        ForwardResponse answer =
-                ForwardResponse.newBuilder().setBody(answerOfManyTopics()).build();
-        assertTrue(answer.getBody().size() < ControlTarget.ANSWER_BYTES_MAX * 2L / 3);
+    void largestResponseIsAccepted() throws Exception {
+        ForwardResponse response =
+                ForwardResponse.newBuilder().setBody(responseWithManyTopics()).build();
+        assertTrue(response.getBody().size() < ControlTarget.ANSWER_BYTES_MAX * 2L / 3);
         Server controller = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
                 .addService(new ControlServiceGrpc.ControlServiceImplBase() {
                     @Override
                     public void forward(ForwardRequest request, StreamObserver<ForwardResponse> respond) {
-                        respond.onNext(answer);
+                        respond.onNext(response);
                         respond.onCompleted();
                     }
                 })
@@ -82,8 +82,8 @@ final class GrpcControlTransportTest {
             ForwardRequest request = ForwardRequest.newBuilder()
                     .setApiKey(ApiKey.CREATE_TOPICS.id())
                     .build();
-            ForwardResponse taken = transport.forward(request, 15_000).get(30, TimeUnit.SECONDS);
-            assertEquals(answer.getBody().size(), taken.getBody().size());
+            ForwardResponse received = transport.forward(request, 15_000).get(30, TimeUnit.SECONDS);
+            assertEquals(response.getBody().size(), received.getBody().size());
         } finally {
             controller.shutdownNow();
             shards.close();

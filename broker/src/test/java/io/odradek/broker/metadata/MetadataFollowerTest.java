@@ -44,7 +44,7 @@ final class MetadataFollowerTest {
     }
 
     private void receive(MetadataUpdate.Builder update) {
-        transport.metadata.getLast().incoming.message(update.build());
+        transport.metadata.getLast().listener.onMessage(update.build());
         shard.run();
     }
 
@@ -64,7 +64,7 @@ final class MetadataFollowerTest {
     }
 
     @Test
-    void whatANewerControllerWritesIsPassedOver() {
+    void unknownRecordsFromANewerControllerAreSkipped() {
         start();
         List<MetadataRecord> records = new ArrayList<>(ImageRecords.topic(topic("a", 1)));
         records.addFirst(MetadataRecord.getDefaultInstance());
@@ -83,7 +83,7 @@ final class MetadataFollowerTest {
     }
 
     @Test
-    void aSnapshotInPartsShowsOnlyWhenItIsWhole() {
+    void snapshotIsPublishedOnlyWhenComplete() {
         start();
         snapshot(5, true, false, ImageRecords.topic(topic("a", 1)));
         assertEquals(-1, view.current().offset());
@@ -109,35 +109,35 @@ final class MetadataFollowerTest {
         start();
         assertEquals(-1, transport.metadata.getLast().last().getAfterOffset());
         change(7, ImageRecords.topic(topic("a", 1)));
-        transport.metadata.getLast().incoming.ended("reset");
+        transport.metadata.getLast().listener.onEnded("reset");
         shard.advanceMs(RETRY_MS);
         assertEquals(2, transport.metadata.size());
         assertEquals(7, transport.metadata.getLast().last().getAfterOffset());
     }
 
     @Test
-    void metadataThatDoesNotComeIsAskedForAnew() {
+    void stalledStreamIsReopened() {
         start();
         change(7, ImageRecords.topic(topic("a", 1)));
-        follower.committed(7);
-        shard.advanceMs(MetadataFollower.SILENT_MS);
+        follower.onCommittedOffset(7);
+        shard.advanceMs(MetadataFollower.STALL_TIMEOUT_MS);
         assertEquals(1, transport.metadata.size(), "it has all there is");
-        follower.committed(8);
+        follower.onCommittedOffset(8);
         change(8, ImageRecords.topic(topic("b", 2)));
-        shard.advanceMs(MetadataFollower.SILENT_MS);
+        shard.advanceMs(MetadataFollower.STALL_TIMEOUT_MS);
         assertEquals(1, transport.metadata.size(), "it came");
-        follower.committed(9);
-        shard.advanceMs(MetadataFollower.SILENT_MS);
+        follower.onCommittedOffset(9);
+        shard.advanceMs(MetadataFollower.STALL_TIMEOUT_MS);
         assertTrue(transport.metadata.getFirst().cancelled);
         assertEquals(2, transport.metadata.size());
         assertEquals(8, transport.metadata.getLast().last().getAfterOffset());
     }
 
     @Test
-    void aSnapshotThatBreaksOffIsForgotten() {
+    void interruptedSnapshotIsDiscarded() {
         start();
         snapshot(5, true, false, ImageRecords.topic(topic("a", 1)));
-        transport.metadata.getLast().incoming.ended("reset");
+        transport.metadata.getLast().listener.onEnded("reset");
         shard.advanceMs(RETRY_MS);
         snapshot(6, true, true, ImageRecords.topic(topic("b", 2)));
         assertEquals(1, view.current().topics().size());
@@ -145,7 +145,7 @@ final class MetadataFollowerTest {
     }
 
     @Test
-    void metadataThatDoesNotFitIsFatal() {
+    void inconsistentMetadataIsFatal() {
         start();
         change(
                 1,

@@ -44,7 +44,7 @@ final class PartitionCountsTest {
     }
 
     @Test
-    void eachFaultIsCountedWhereItsLeaderIs() {
+    void eachConditionIsCountedOnThePartitionsLeader() {
         partition(1, List.of(1, 2, 3), List.of(1, 2, 3), List.of(), GOOD); // All is well.
         partition(1, List.of(1, 2, 3), List.of(1, 3), List.of(), GOOD); // At the minimum.
         partition(1, List.of(2, 1, 3), List.of(1), List.of(), GOOD); // Below it, and 2 should lead.

@@ -7,28 +7,28 @@ import java.util.List;
 
 /** Remembers what it gave. */
 final class CountingAllocator extends io.netty.buffer.AbstractByteBufAllocator {
-    private final UnpooledByteBufAllocator real = new UnpooledByteBufAllocator(true);
-    private final List<ByteBuf> given = new ArrayList<>();
+    private final UnpooledByteBufAllocator delegate = new UnpooledByteBufAllocator(true);
+    private final List<ByteBuf> allocated = new ArrayList<>();
     int largest;
 
     private ByteBuf count(ByteBuf buffer) {
         largest = Math.max(largest, buffer.capacity());
-        given.add(buffer);
+        allocated.add(buffer);
         return buffer;
     }
 
     long open() {
-        return given.stream().filter(b -> b.refCnt() > 0).count();
+        return allocated.stream().filter(b -> b.refCnt() > 0).count();
     }
 
     @Override
     protected ByteBuf newHeapBuffer(int initial, int max) {
-        return count(real.heapBuffer(initial, max));
+        return count(delegate.heapBuffer(initial, max));
     }
 
     @Override
     protected ByteBuf newDirectBuffer(int initial, int max) {
-        return count(real.directBuffer(initial, max));
+        return count(delegate.directBuffer(initial, max));
     }
 
     @Override

@@ -75,7 +75,7 @@ final class FrameAssemblerTest {
     }
 
     @Test
-    void aLongFrameInManyPiecesComesOutWhole() {
+    void longFrameInManyChunksIsReassembled() {
         byte[] frame = frame(700_000, 3);
         FrameAssembler assembler = assembler();
         for (int from = 0; from < frame.length; from += 1000) {
@@ -98,7 +98,7 @@ final class FrameAssemblerTest {
     }
 
     @Test
-    void aFewBytesDoNotKeepTheLargeBufferTheyCameIn() {
+    void leftoverBytesDoNotRetainTheLargeReadBuffer() {
         CountingAllocator allocator = new CountingAllocator();
         FrameAssembler assembler = new FrameAssembler(allocator, MAX, "the test's limit");
         byte[] whole = frame(100_000, 6);
@@ -114,13 +114,13 @@ final class FrameAssemblerTest {
     }
 
     @Test
-    void lengthsOutsideTheBoundsAreRefused() {
+    void lengthsOutsideTheLimitsAreRejected() {
         for (int length : new int[] {-1, Integer.MIN_VALUE, 0, 7, MAX + 1, Integer.MAX_VALUE}) {
             FrameAssembler assembler = assembler();
             assembler.add(Unpooled.buffer().writeInt(length));
-            String why = String.valueOf(
+            String reason = String.valueOf(
                     assertThrows(BadFrameException.class, assembler::nextLength).getMessage());
-            assertTrue(why.contains(Integer.toString(length)), why);
+            assertTrue(reason.contains(Integer.toString(length)), reason);
             assembler.close();
         }
     }
@@ -128,12 +128,12 @@ final class FrameAssemblerTest {
     /** An address or a protocol was mistaken: the commonest fault when a cluster is set up. */
     @ParameterizedTest
     @CsvSource({"0x16030100, speak TLS", "0x47455420, speaks HTTP", "0x504F5354, speaks HTTP"})
-    void otherProtocolsAreKnownByTheirFirstBytes(String first, String told) {
+    void otherProtocolsAreRecognizedByTheirFirstBytes(String first, String expected) {
         FrameAssembler assembler = assembler();
         assembler.add(Unpooled.buffer().writeInt(Integer.decode(first)));
-        String why = String.valueOf(
+        String reason = String.valueOf(
                 assertThrows(BadFrameException.class, assembler::nextLength).getMessage());
-        assertTrue(why.contains(told), why);
+        assertTrue(reason.contains(expected), reason);
         assembler.close();
     }
 

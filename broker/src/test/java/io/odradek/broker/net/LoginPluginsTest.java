@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.security.LoginAudit;
+import io.odradek.broker.security.LoginAuditLog;
 import io.odradek.broker.security.LoginSettings;
 import io.odradek.broker.security.PlainMechanism;
 import io.odradek.broker.security.PluginMechanism;
 import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.support.KafkaClient;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -47,8 +47,8 @@ final class LoginPluginsTest {
     private static final SaslMechanism PLAIN = new PlainMechanism(Map.of("anna", "secret", "otto", "secret"));
 
     private final Shards shards = new Shards(1);
-    private final KafkaPort port =
-            new KafkaPort(shards, new PortSettings(1 << 20, 5, 1 << 20, -1, -1, 50, 10, 10, 60_000), new NetMetrics());
+    private final SocketServer port =
+            new SocketServer(shards, new SocketServerSettings(1 << 20, 5, 1 << 20, -1, -1, 50, 10, 10, 60_000), new NetworkMetrics());
     private final List<String> served = new CopyOnWriteArrayList<>();
 
     private record Recorder(ApiKey key, List<String> served) implements ApiHandler<Request> {
@@ -75,16 +75,16 @@ final class LoginPluginsTest {
         shards.close();
     }
 
-    private KafkaClient connect(LoginSettings logins) throws IOException {
+    private RawKafkaClient connect(LoginSettings logins) throws IOException {
         var handlers = new HandlerRegistry(List.of(
                 new Recorder(ApiKey.HEARTBEAT, served),
                 new Recorder(ApiKey.SASL_HANDSHAKE, served),
                 new Recorder(ApiKey.SASL_AUTHENTICATE, served)));
-        return new KafkaClient(
+        return new RawKafkaClient(
                 port.open("PLUGINS", "127.0.0.1", 0, handlers, logins, null).port());
     }
 
-    private KafkaClient connect(List<SaslMechanism> mechanisms, @Nullable PrincipalBuilderPlugin builder)
+    private RawKafkaClient connect(List<SaslMechanism> mechanisms, @Nullable PrincipalBuilderPlugin builder)
             throws IOException {
         return connect(new LoginSettings(mechanisms, builder, 0, 1024));
     }
@@ -93,7 +93,7 @@ final class LoginPluginsTest {
         return new CompletableFuture<T>().completeOnTimeout(value, 20, TimeUnit.MILLISECONDS);
     }
 
-    private static SaslAuthenticateResponse logIn(KafkaClient client, String user) throws IOException {
+    private static SaslAuthenticateResponse logIn(RawKafkaClient client, String user) throws IOException {
         client.call(new SaslHandshakeRequest("PLAIN"), 1, SaslHandshakeResponse.class);
         var message = StandardCharsets.UTF_8.encode("\0" + user + "\0secret");
         return client.call(new SaslAuthenticateRequest(message), 2, SaslAuthenticateResponse.class);
@@ -104,12 +104,12 @@ final class LoginPluginsTest {
         var principal = new CompletableFuture<PluginPrincipal>();
         var calls = new AtomicInteger();
         var called = new CompletableFuture<String>();
-        try (KafkaClient waiting = connect(List.of(), (address, _, _) -> {
+        try (RawKafkaClient waiting = connect(List.of(), (address, _, _) -> {
                     calls.incrementAndGet();
                     called.complete(address.getHostAddress());
                     return principal;
                 });
-                KafkaClient other = connect(List.of(), null)) {
+                RawKafkaClient other = connect(List.of(), null)) {
             waiting.send(HEARTBEAT, 3);
             assertEquals("127.0.0.1", called.get());
             other.call(HEARTBEAT, 3, HeartbeatResponse.class);
@@ -124,9 +124,9 @@ final class LoginPluginsTest {
     @Test
     void aFailingBuilderDenies() throws Exception {
         PrincipalBuilderPlugin failing = (_, _, _) -> CompletableFuture.failedFuture(new PluginException("timed out"));
-        long before = LoginAudit.NODE.failures("PLUGINS");
-        try (KafkaClient plaintext = connect(List.of(), failing);
-                KafkaClient sasl = connect(List.of(PLAIN), failing)) {
+        long before = LoginAuditLog.NODE.failures("PLUGINS");
+        try (RawKafkaClient plaintext = connect(List.of(), failing);
+                RawKafkaClient sasl = connect(List.of(PLAIN), failing)) {
             plaintext.send(HEARTBEAT, 3);
             assertTrue(plaintext.isClosedByPeer());
             assertEquals(
@@ -135,14 +135,14 @@ final class LoginPluginsTest {
             assertTrue(sasl.isClosedByPeer());
         }
         assertEquals(List.of(), served);
-        assertEquals(before + 2, LoginAudit.NODE.failures("PLUGINS"));
+        assertEquals(before + 2, LoginAuditLog.NODE.failures("PLUGINS"));
     }
 
     @Test
     void reauthenticationCannotChangeTheBuiltPrincipal() throws Exception {
         PrincipalBuilderPlugin builder = (_, _, sasl) ->
                 later(new PluginPrincipal("Team", Objects.requireNonNull(sasl).authorizationId(), null));
-        try (KafkaClient client = connect(List.of(PLAIN), builder)) {
+        try (RawKafkaClient client = connect(List.of(PLAIN), builder)) {
             assertEquals(0, logIn(client, "anna").errorCode());
             assertEquals(0, logIn(client, "anna").errorCode());
             client.call(HEARTBEAT, 3, HeartbeatResponse.class);
@@ -157,7 +157,7 @@ final class LoginPluginsTest {
     void aPipelinedRequestWaitsForTheCallbackHandler() throws Exception {
         Step accepted =
                 new Step.Accepted(ByteBuffer.allocate(0), new SaslIdentity("PLAIN", "ldap"), Long.MAX_VALUE, false);
-        try (KafkaClient client = connect(List.of(new PluginMechanism("PLAIN", () -> _ -> later(accepted))), null)) {
+        try (RawKafkaClient client = connect(List.of(new PluginMechanism("PLAIN", () -> _ -> later(accepted))), null)) {
             client.send(new SaslHandshakeRequest("PLAIN"), 1);
             client.send(new SaslAuthenticateRequest(ByteBuffer.allocate(3)), 2);
             client.send(HEARTBEAT, 3);
@@ -173,7 +173,7 @@ final class LoginPluginsTest {
         SaslMechanism throwing = new PluginMechanism("PLAIN", () -> _ -> {
             throw new IllegalStateException("the directory's password is hunter2");
         });
-        try (KafkaClient client = connect(List.of(throwing), null)) {
+        try (RawKafkaClient client = connect(List.of(throwing), null)) {
             SaslAuthenticateResponse response = logIn(client, "anna");
             assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(), response.errorCode());
             assertFalse(String.valueOf(response.errorMessage()).contains("hunter2"));
@@ -184,7 +184,7 @@ final class LoginPluginsTest {
     /** Asserts only a lower bound, which a slow machine cannot break. */
     @Test
     void aFailedLoginWaitsForTheConfiguredDelay() throws Exception {
-        try (KafkaClient client = connect(new LoginSettings(List.of(PLAIN), null, 700, 1024))) {
+        try (RawKafkaClient client = connect(new LoginSettings(List.of(PLAIN), null, 700, 1024))) {
             long start = System.nanoTime();
             assertEquals(
                     ErrorCode.SASL_AUTHENTICATION_FAILED.code(),
@@ -195,7 +195,7 @@ final class LoginPluginsTest {
 
     @Test
     void theConfiguredReceiveSizeLimitsALogin() throws Exception {
-        try (KafkaClient client = connect(List.of(PLAIN), null)) {
+        try (RawKafkaClient client = connect(List.of(PLAIN), null)) {
             client.call(new SaslHandshakeRequest("PLAIN"), 1, SaslHandshakeResponse.class);
             client.send(new SaslAuthenticateRequest(ByteBuffer.allocate(2000)), 2);
             assertTrue(client.isClosedByPeer());

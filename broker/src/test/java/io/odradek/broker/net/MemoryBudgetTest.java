@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class MemoryBudgetTest {
     private final List<String> served = new ArrayList<>();
 
-    private void ask(MemoryBudget budget, String name, int bytes) {
+    private void reserve(MemoryBudget budget, String name, int bytes) {
         if (budget.reserve(bytes, () -> served.add(name))) {
             served.add(name + " at once");
         }
@@ -25,9 +25,9 @@ final class MemoryBudgetTest {
     @Test
     void aLargeRequestIsNotOvertakenBySmallOnes() {
         MemoryBudget budget = new MemoryBudget(100);
-        ask(budget, "first", 60);
-        ask(budget, "large", 70);
-        ask(budget, "small", 10);
+        reserve(budget, "first", 60);
+        reserve(budget, "large", 70);
+        reserve(budget, "small", 10);
         assertFalse(budget.tryReserve(1));
         assertEquals(List.of("first at once"), served);
         budget.release(60);
@@ -38,34 +38,34 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void whatIsLargerThanAllOfItHasItsTurnAndLeavesRoomBesideIt() {
+    void requestLargerThanTheBudgetIsAdmittedAndLeavesSpaceForOthers() {
         MemoryBudget budget = new MemoryBudget(100);
-        ask(budget, "one", 30);
-        ask(budget, "huge", 5_000);
-        ask(budget, "another huge", 5_000);
+        reserve(budget, "one", 30);
+        reserve(budget, "huge", 5_000);
+        reserve(budget, "another huge", 5_000);
         budget.release(30);
         assertEquals(List.of("one at once", "huge"), served);
         budget.release(5_000);
-        ask(budget, "beside it", 25);
+        reserve(budget, "beside it", 25);
         assertEquals(List.of("one at once", "huge", "another huge", "beside it at once"), served);
     }
 
     @Test
-    void whoLeavesTheLineIsNotWaitedFor() {
+    void cancelledWaiterDoesNotBlockOthers() {
         MemoryBudget budget = new MemoryBudget(100);
-        ask(budget, "first", 60);
+        reserve(budget, "first", 60);
         Runnable impatient = () -> served.add("impatient");
         assertFalse(budget.reserve(70, impatient));
-        ask(budget, "small", 10);
-        assertTrue(budget.leave(impatient));
+        reserve(budget, "small", 10);
+        assertTrue(budget.cancel(impatient));
         assertEquals(List.of("first at once", "small"), served);
-        assertFalse(budget.leave(impatient));
+        assertFalse(budget.cancel(impatient));
         assertThrows(IllegalStateException.class, () -> budget.release(75));
     }
 
     /** No release is missed by who begins to wait at that moment: that one would wait for ever. */
     @Test
-    void everybodyIsServedWhateverTheThreads() throws InterruptedException {
+    void allWaitersAreServedUnderConcurrency() throws InterruptedException {
         int threads = 4;
         int rounds = 20_000;
         long limit = 1000;

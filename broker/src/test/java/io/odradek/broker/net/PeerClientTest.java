@@ -44,13 +44,13 @@ final class PeerClientTest {
     }
 
     /** What became of one link. */
-    private static final class Fate implements PeerLink.Events {
-        final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    private static final class RecordedEvents implements PeerLink.Events {
+        final BlockingQueue<String> received = new LinkedBlockingQueue<>();
         volatile @Nullable PeerLink link;
 
         @Override
         public void connected() {
-            told.add("connected");
+            received.add("connected");
         }
 
         @Override
@@ -62,68 +62,68 @@ final class PeerClientTest {
                     .partitions()
                     .getFirst()
                     .records();
-            told.add((records == null ? 0 : records.sizeInBytes()) + " bytes of records");
+            received.add((records == null ? 0 : records.sizeInBytes()) + " bytes of records");
         }
 
         @Override
-        public void closed(String why) {
-            told.add(why);
+        public void closed(String reason) {
+            received.add(reason);
         }
 
         String next() throws InterruptedException {
-            @Nullable String next = told.poll(10, TimeUnit.SECONDS);
+            @Nullable String next = received.poll(10, TimeUnit.SECONDS);
             assertNotNull(next, "nothing was told within 10 s");
             return next;
         }
     }
 
-    private Fate connect(Names names, String host, int port) throws Exception {
-        return connect(names, host, port, PeerMemory.of(64 << 20));
+    private RecordedEvents connect(Names resolver, String host, int port) throws Exception {
+        return connect(resolver, host, port, PeerResponseMemory.of(64 << 20));
     }
 
-    private Fate connect(Names names, String host, int port, PeerMemory memory) throws Exception {
+    private RecordedEvents connect(Names resolver, String host, int port, PeerResponseMemory memory) throws Exception {
         Shard shard = shards.shard(0);
-        PeerClient client = new PeerClient(names, shards, "test", memory, null, null, PeerClient.SocketOptions.DEFAULT);
-        Fate fate = new Fate();
+        PeerClient client = new PeerClient(resolver, shards, "test", memory, null, null, PeerClient.SocketOptions.DEFAULT);
+        RecordedEvents events = new RecordedEvents();
         CompletableFuture<Boolean> early = new CompletableFuture<>();
         shard.execute(() -> {
-            fate.link = client.connect(host, port, shard, fate);
-            early.complete(!fate.told.isEmpty());
+            events.link = client.connect(host, port, shard, events);
+            early.complete(!events.received.isEmpty());
         });
         assertFalse(early.get(10, TimeUnit.SECONDS), "told before the caller had the link");
-        return fate;
+        return events;
     }
 
     @Test
-    void everyAddressOfANameIsTried() throws Exception {
-        InetAddress here = InetAddress.ofLiteral("127.0.0.1");
-        try (ServerSocket server = new ServerSocket(0, 5, here)) {
-            Names names = new Names(
-                    _ -> new InetAddress[] {InetAddress.ofLiteral("::1"), InetAddress.ofLiteral("127.0.0.9"), here});
+    void everyAddressOfAHostNameIsTried() throws Exception {
+        InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+        try (ServerSocket server = new ServerSocket(0, 5, loopback)) {
+            Names resolver = new Names(
+                    _ -> new InetAddress[] {InetAddress.ofLiteral("::1"), InetAddress.ofLiteral("127.0.0.9"), loopback});
             assertEquals(
                     "connected",
-                    connect(names, "kafka_1", server.getLocalPort()).next());
-            assertEquals(here, names.find("kafka_1").sure().get().getFirst());
+                    connect(resolver, "kafka_1", server.getLocalPort()).next());
+            assertEquals(loopback, resolver.find("kafka_1").sure().get().getFirst());
         }
     }
 
     @Test
-    void whoAnsweredWhereASlowNameLedBeforeIsLeftWhenItLeadsElsewhere() throws Exception {
-        InetAddress here = InetAddress.ofLiteral("127.0.0.1");
-        AtomicInteger asked = new AtomicInteger();
-        try (ServerSocket server = new ServerSocket(0, 5, here)) {
-            Names names = new Names(_ -> {
-                if (asked.getAndIncrement() == 0) {
-                    return new InetAddress[] {here};
+    void connectionToCachedAddressIsClosedWhenSlowLookupReturnsAnother() throws Exception {
+        InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+        AtomicInteger lookups = new AtomicInteger();
+        try (ServerSocket server = new ServerSocket(0, 5, loopback)) {
+            Names resolver = new Names(_ -> {
+                if (lookups.getAndIncrement() == 0) {
+                    return new InetAddress[] {loopback};
                 }
                 awaitSlow();
                 return new InetAddress[] {InetAddress.ofLiteral("127.0.0.9")};
             });
-            var _ = names.find("kafka_1").sure().get(10, TimeUnit.SECONDS);
-            Fate fate = connect(names, "kafka_1", server.getLocalPort());
-            assertEquals("connected", fate.next());
+            var _ = resolver.find("kafka_1").sure().get(10, TimeUnit.SECONDS);
+            RecordedEvents events = connect(resolver, "kafka_1", server.getLocalPort());
+            assertEquals("connected", events.next());
             slow.countDown();
-            assertEquals("its name leads elsewhere now", fate.next());
+            assertEquals("its name leads elsewhere now", events.next());
         }
     }
 
@@ -136,20 +136,20 @@ final class PeerClientTest {
     }
 
     @Test
-    void theLoopGoesOnWhileANameIsLookedUp() throws Exception {
-        Names names = new Names(_ -> {
+    void eventLoopIsNotBlockedByDnsLookup() throws Exception {
+        Names resolver = new Names(_ -> {
             awaitSlow();
             return new InetAddress[] {InetAddress.ofLiteral("127.0.0.9")};
         });
-        Fate fate = connect(names, "kafka_1", 1);
+        RecordedEvents events = connect(resolver, "kafka_1", 1);
         CompletableFuture.runAsync(() -> {}, shards.shard(0)::execute).get(10, TimeUnit.SECONDS);
-        assertTrue(fate.told.isEmpty());
+        assertTrue(events.received.isEmpty());
         slow.countDown();
-        assertTrue(fate.next().contains("refused"));
+        assertTrue(events.next().contains("refused"));
     }
 
     @Test
-    void whatIsNoAddressIsToldAsAnyFailure() throws Exception {
+    void invalidAddressIsReportedLikeAnyFailure() throws Exception {
         assertEquals(
                 "its port 70000 is not from 1 to 65535",
                 connect(Names.SHARED, "127.0.0.1", 70_000).next());
@@ -159,18 +159,18 @@ final class PeerClientTest {
     }
 
     /** A link on which one fetch was sent. */
-    private Fate fetching(ServerSocket leader, PeerMemory memory) throws Exception {
-        Fate fate = connect(Names.SHARED, "127.0.0.1", leader.getLocalPort(), memory);
-        assertEquals("connected", fate.next());
-        PeerLink link = Objects.requireNonNull(fate.link);
+    private RecordedEvents fetching(ServerSocket leader, PeerResponseMemory memory) throws Exception {
+        RecordedEvents events = connect(Names.SHARED, "127.0.0.1", leader.getLocalPort(), memory);
+        assertEquals("connected", events.next());
+        PeerLink link = Objects.requireNonNull(events.link);
         shards.shard(0)
                 .execute(
                         () -> link.send(FetchRequest.builder().topics(List.of()).build(), FetchRequest.MAX_VERSION));
-        return fate;
+        return events;
     }
 
     /** The answer to the first request of a link. */
-    private static byte[] answer(int recordBytes) {
+    private static byte[] responseBytes(int recordBytes) {
         FetchResponse response = FetchResponse.builder()
                 .responses(List.of(new FetchResponse.FetchableTopicResponse(
                         "",
@@ -188,59 +188,59 @@ final class PeerClientTest {
 
     /** What the leader took as a request under its own settings, a follower has to take, too. */
     @Test
-    void anAnswerMayBeAsLargeAsHalfTheMemory() throws Exception {
+    void responseMayUseHalfOfDirectMemory() throws Exception {
         try (ServerSocket leader = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
-            PeerMemory memory = PeerMemory.of(8 << 20);
-            Fate fate = fetching(leader, memory);
+            PeerResponseMemory memory = PeerResponseMemory.of(8 << 20);
+            RecordedEvents events = fetching(leader, memory);
             try (Socket link = leader.accept()) {
-                link.getOutputStream().write(answer(3 << 20));
-                assertEquals((3 << 20) + " bytes of records", fate.next());
+                link.getOutputStream().write(responseBytes(3 << 20));
+                assertEquals((3 << 20) + " bytes of records", events.next());
             }
-            nothingIsHeld(memory);
-            Fate refused = fetching(leader, memory);
+            assertNoMemoryHeld(memory);
+            RecordedEvents rejected = fetching(leader, memory);
             try (Socket link = leader.accept()) {
-                link.getOutputStream().write(answer(5 << 20), 0, 100);
-                String why = refused.next();
-                assertTrue(why.contains("-Xmx"), why);
+                link.getOutputStream().write(responseBytes(5 << 20), 0, 100);
+                String reason = rejected.next();
+                assertTrue(reason.contains("-Xmx"), reason);
             }
         }
     }
 
     @Test
-    void largeAnswersWaitForEachOtherAndNotForThoseWhoseLinkIsClosed() throws Exception {
+    void largeResponsesQueueForMemoryButNotBehindClosedLinks() throws Exception {
         int bytes = 1 << 20;
-        byte[] answer = answer(bytes);
+        byte[] response = responseBytes(bytes);
         try (ServerSocket leader = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
-            PeerMemory memory = new PeerMemory(64 << 20, new MemoryBudget(bytes));
-            Fate first = fetching(leader, memory);
+            PeerResponseMemory memory = new PeerResponseMemory(64 << 20, new MemoryBudget(bytes));
+            RecordedEvents first = fetching(leader, memory);
             try (Socket one = leader.accept()) {
-                one.getOutputStream().write(answer, 0, 1000);
+                one.getOutputStream().write(response, 0, 1000);
                 while (memory.large().used() == 0) {
                     Thread.onSpinWait();
                 }
-                Fate second = fetching(leader, memory);
-                Fate third = fetching(leader, memory);
+                RecordedEvents second = fetching(leader, memory);
+                RecordedEvents third = fetching(leader, memory);
                 try (Socket two = leader.accept();
                         Socket three = leader.accept()) {
                     // They fit into what the system keeps for a socket, or leave later.
-                    Thread.ofVirtual().start(() -> write(two, answer));
-                    Thread.ofVirtual().start(() -> write(three, answer));
-                    assertNull(second.told.poll(200, TimeUnit.MILLISECONDS));
+                    Thread.ofVirtual().start(() -> write(two, response));
+                    Thread.ofVirtual().start(() -> write(three, response));
+                    assertNull(second.received.poll(200, TimeUnit.MILLISECONDS));
                     PeerLink gone = Objects.requireNonNull(second.link);
                     shards.shard(0).execute(gone::close);
-                    assertTrue(third.told.isEmpty());
-                    one.getOutputStream().write(answer, 1000, answer.length - 1000);
+                    assertTrue(third.received.isEmpty());
+                    one.getOutputStream().write(response, 1000, response.length - 1000);
                     assertEquals(bytes + " bytes of records", first.next());
                     assertEquals(bytes + " bytes of records", third.next());
-                    assertTrue(second.told.isEmpty());
+                    assertTrue(second.received.isEmpty());
                 }
             }
-            nothingIsHeld(memory);
+            assertNoMemoryHeld(memory);
         }
     }
 
     /** It is given back once the loop has told of the answer. */
-    private void nothingIsHeld(PeerMemory memory) throws Exception {
+    private void assertNoMemoryHeld(PeerResponseMemory memory) throws Exception {
         CompletableFuture.runAsync(() -> {}, shards.shard(0)::execute).get(10, TimeUnit.SECONDS);
         assertEquals(0, memory.large().used());
     }

@@ -6,10 +6,10 @@ import io.odradek.wire.codec.Response;
 import java.util.function.BiConsumer;
 
 /** Serves every version of one API as the test says. */
-record TestHandler<Q extends Request>(ApiKey key, BiConsumer<Q, Responder> work) implements ApiHandler<Q> {
+record TestHandler<Q extends Request>(ApiKey key, BiConsumer<Q, Responder> behaviour) implements ApiHandler<Q> {
 
-    static <Q extends Request> TestHandler<Q> answering(ApiKey key, Response answer) {
-        return new TestHandler<>(key, (_, responder) -> responder.reply(answer));
+    static <Q extends Request> TestHandler<Q> respondingWith(ApiKey key, Response response) {
+        return new TestHandler<>(key, (_, responder) -> responder.reply(response));
     }
 
     @Override
@@ -24,6 +24,6 @@ record TestHandler<Q extends Request>(ApiKey key, BiConsumer<Q, Responder> work)
 
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
-        work.accept(request, responder);
+        behaviour.accept(request, responder);
     }
 }

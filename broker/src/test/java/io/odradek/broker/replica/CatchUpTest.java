@@ -26,26 +26,26 @@ final class CatchUpTest {
     private Path directory;
 
     private interface Script {
-        void run(PlayedFollower played, Session session) throws Exception;
+        void run(FakeFollower follower, Session session) throws Exception;
     }
 
     /** Broker 2's; each answer has one record of the old partition at most. */
     private static final class Session {
-        private final PlayedFollower played;
+        private final FakeFollower follower;
         private final WireClient client;
         private int id;
         private int epoch;
 
-        Session(PlayedFollower played, WireClient client) {
-            this.played = played;
+        Session(FakeFollower follower, WireClient client) {
+            this.follower = follower;
             this.client = client;
         }
 
         /** The partitions of which records come. */
-        List<Integer> fetch(int waitMs, FetchPartition... mentioned) throws Exception {
-            FetchResponse answer = played.fetch(client, id, epoch++, waitMs, mentioned);
-            id = answer.sessionId();
-            return answer.responses().stream()
+        List<Integer> fetch(int waitMs, FetchPartition... partitions) throws Exception {
+            FetchResponse response = follower.fetch(client, id, epoch++, waitMs, partitions);
+            id = response.sessionId();
+            return response.responses().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .filter(data -> data.records() != null && data.records().sizeInBytes() > 0)
                     .map(FetchResponse.PartitionData::partitionIndex)
@@ -53,30 +53,30 @@ final class CatchUpTest {
         }
     }
 
-    private void play(Script script) throws Exception {
+    private void run(Script script) throws Exception {
         try (var cluster = new TestCluster(directory, 2, Durability.PAGE_CACHE);
                 var client = new WireClient(cluster.broker(1).port())) {
             UUID topic = cluster.createTopic("spool", 2, List.of(1, 2), Map.of("min.insync.replicas", "1"));
-            cluster.lead(topic, LIVE, 1);
-            cluster.lead(topic, OLD, 1);
+            cluster.setLeader(topic, LIVE, 1);
+            cluster.setLeader(topic, OLD, 1);
             cluster.killUnnoticed(2);
-            cluster.place(topic, OLD, List.of(1));
+            cluster.reassign(topic, OLD, List.of(1));
             awaitAtLeader(cluster, new PartitionKey(topic, OLD), List.of(1));
-            var played = new PlayedFollower(cluster, topic);
+            var follower = new FakeFollower(cluster, topic);
             for (int i = 0; i < OLD_RECORDS; i++) {
-                played.write(OLD);
+                follower.write(OLD);
             }
-            cluster.place(topic, OLD, List.of(1, 2));
+            cluster.reassign(topic, OLD, List.of(1, 2));
             UUID later = cluster.createTopic("later", 1, List.of(1), Map.of());
             awaitAtLeader(cluster, new PartitionKey(later, 0), List.of(1));
-            script.run(played, new Session(played, client));
+            script.run(follower, new Session(follower, client));
         }
     }
 
     private static void awaitAtLeader(TestCluster cluster, PartitionKey key, List<Integer> isr) throws Exception {
         Eventually.holds(
                 () -> cluster.broker(1)
-                        .ask(
+                        .query(
                                 key,
                                 a -> a.replica().isLeader() && a.replica().isr().equals(isr))
                         .orElse(false),
@@ -84,30 +84,30 @@ final class CatchUpTest {
     }
 
     @Test
-    void whileProducersWaitTheNextPortionFollowsWhenTheLastIsThere() throws Exception {
-        play((played, session) -> {
-            assertEquals(List.of(), session.fetch(0, played.mention(LIVE, 0, 1 << 20)));
-            int withoutPortion = 0;
+    void whileProducersWaitTheNextChunkFollowsReceiptOfThePrevious() throws Exception {
+        run((follower, session) -> {
+            assertEquals(List.of(), session.fetch(0, follower.fetchPartition(LIVE, 0, 1 << 20)));
+            int withoutChunk = 0;
             // Twice a second a portion is sent anyway.
             for (int i = 0; i < 6; i++) {
-                played.write(LIVE);
-                List<Integer> came = i == 0 ? session.fetch(5000, played.mention(OLD, 0, 100)) : session.fetch(5000);
-                withoutPortion += came.equals(List.of(LIVE)) ? 1 : 0;
+                follower.write(LIVE);
+                List<Integer> received = i == 0 ? session.fetch(5000, follower.fetchPartition(OLD, 0, 100)) : session.fetch(5000);
+                withoutChunk += received.equals(List.of(LIVE)) ? 1 : 0;
             }
-            assertTrue(withoutPortion >= 2, withoutPortion + " of six answers had only what producers wait for");
+            assertTrue(withoutChunk >= 2, withoutChunk + " of six answers had only what producers wait for");
         });
     }
 
     @Test
-    void whoNeverTellsHowFarItIsGetsAllTheSame() throws Exception {
-        play((played, session) -> {
-            session.fetch(0, played.mention(LIVE, 0, 1 << 20));
-            played.write(LIVE);
+    void followerThatNeverReportsProgressStillReceivesEverything() throws Exception {
+        run((follower, session) -> {
+            session.fetch(0, follower.fetchPartition(LIVE, 0, 1 << 20));
+            follower.write(LIVE);
             assertEquals(List.of(LIVE), session.fetch(5000));
-            assertEquals(List.of(OLD), session.fetch(5000, played.mention(OLD, 0, 100)));
-            int portions = 1;
-            while (portions < OLD_RECORDS) {
-                portions += session.fetch(100_000).size();
+            assertEquals(List.of(OLD), session.fetch(5000, follower.fetchPartition(OLD, 0, 100)));
+            int chunks = 1;
+            while (chunks < OLD_RECORDS) {
+                chunks += session.fetch(100_000).size();
             }
         });
     }

@@ -34,15 +34,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** A broker that has started with nothing in the page cache does all its work, and no shard waits for the disk. */
 final class ColdDiskTest {
     private static final int BATCHES = 100;
-    private static final int BATCHES_A_SEGMENT = 10;
+    private static final int BATCHES_PER_SEGMENT = 10;
     private static final int BATCH_BYTES = 1_000;
     private static final Map<String, String> SMALL_SEGMENTS =
-            Map.of("internal.segment.bytes", String.valueOf(BATCHES_A_SEGMENT * BATCH_BYTES));
+            Map.of("internal.segment.bytes", String.valueOf(BATCHES_PER_SEGMENT * BATCH_BYTES));
 
     @TempDir
     private Path directory;
 
-    private final long beganMs = System.currentTimeMillis();
+    private final long startMs = System.currentTimeMillis();
     private @Nullable TestCluster started;
     private UUID topic = new UUID(0, 0);
 
@@ -60,23 +60,23 @@ final class ColdDiskTest {
         settings.put("log.retention.check.interval.ms", "20");
         settings.put("log.cleaner.backoff.ms", "20");
         started = new TestCluster(directory, 2, Durability.PAGE_CACHE, settings);
-        topic = written("spool", SMALL_SEGMENTS);
+        topic = createAndFill("spool", SMALL_SEGMENTS);
         cluster().stop(1);
         cluster().start(1);
-        cluster().lead(topic, 0, 1);
+        cluster().setLeader(topic, 0, 1);
         await(
                 topic,
                 replica -> replica.replica().highWatermark() == BATCHES
                         && replica.replica().isLeader());
     }
 
-    private UUID written(String name, Map<String, String> configs) throws Exception {
+    private UUID createAndFill(String name, Map<String, String> configs) throws Exception {
         UUID id = cluster().createTopic(name, 1, List.of(1), configs);
         await(id, replica -> replica.replica().isLeader());
         try (WireClient client = new WireClient(broker().port())) {
             for (int i = 0; i < BATCHES; i++) {
                 ByteBuffer batch = new BatchBuilder()
-                        .add(beganMs + i, ByteBuffer.allocate(1), ByteBuffer.allocate(BATCH_BYTES - 80))
+                        .add(startMs + i, ByteBuffer.allocate(1), ByteBuffer.allocate(BATCH_BYTES - 80))
                         .build();
                 var data = new TopicProduceData("", id, List.of(new PartitionProduceData(0, new ByteRecords(batch))));
                 var _ = client.call(
@@ -88,12 +88,12 @@ final class ColdDiskTest {
 
     private void await(UUID id, Function<PartitionAccess, Boolean> condition) throws Exception {
         Eventually.holds(
-                () -> broker().ask(new PartitionKey(id, 0), condition).orElse(false),
+                () -> broker().query(new PartitionKey(id, 0), condition).orElse(false),
                 () -> "read so far: " + broker().disk().coldReaders());
     }
 
     @AfterEach
-    void noShardWaited() {
+    void noEventLoopBlocked() {
         List<String> readers = broker().disk().coldReaders();
         cluster().close();
         assertTrue(readers.stream().anyMatch(read -> read.endsWith("00000.index")), "the first segment was not needed");
@@ -105,22 +105,22 @@ final class ColdDiskTest {
     @Test
     void findsOffsetsByTime() throws Exception {
         startCold(Map.of());
-        var asked = ListOffsetsPartition.builder()
+        var query = ListOffsetsPartition.builder()
                 .partitionIndex(0)
                 .currentLeaderEpoch(-1)
-                .timestamp(beganMs + 73)
+                .timestamp(startMs + 73)
                 .build();
-        var request = new ListOffsetsRequest(-1, (byte) 0, List.of(new ListOffsetsTopic("spool", List.of(asked))), 0);
+        var request = new ListOffsetsRequest(-1, (byte) 0, List.of(new ListOffsetsTopic("spool", List.of(query))), 0);
         try (WireClient client = new WireClient(broker().port())) {
-            ListOffsetsResponse answer = client.call(request, 9, ListOffsetsResponse.class);
-            assertEquals(73, answer.topics().getFirst().partitions().getFirst().offset());
+            ListOffsetsResponse response = client.call(request, 9, ListOffsetsResponse.class);
+            assertEquals(73, response.topics().getFirst().partitions().getFirst().offset());
         }
     }
 
     @Test
     void measuresItsLogs() throws Exception {
         startCold(Map.of());
-        List<Long> sizes = ReplicaSizes.of(broker().replicas(), _ -> true, (_, bytes) -> bytes)
+        List<Long> sizes = ReplicaSizeScanner.of(broker().replicas(), _ -> true, (_, bytes) -> bytes)
                 .get(10, TimeUnit.SECONDS);
         assertEquals(BATCHES * BATCH_BYTES, (double) sizes.getFirst(), BATCH_BYTES);
     }
@@ -128,11 +128,11 @@ final class ColdDiskTest {
     @Test
     void servesANewReplica() throws Exception {
         startCold(Map.of());
-        cluster().place(topic, 0, List.of(1, 2));
+        cluster().reassign(topic, 0, List.of(1, 2));
         Eventually.holds(
                 () -> cluster()
                         .broker(2)
-                        .ask(
+                        .query(
                                 new PartitionKey(topic, 0),
                                 replica -> replica.log().logEndOffset() == BATCHES)
                         .orElse(false),
@@ -151,35 +151,35 @@ final class ColdDiskTest {
     void compacts() throws Exception {
         startCold(Map.of());
         cluster().configureBroker(1, "log.cleanup.policy", "compact");
-        await(topic, replica -> replica.log().cleanedTo() == BATCHES - BATCHES_A_SEGMENT);
+        await(topic, replica -> replica.log().cleanedTo() == BATCHES - BATCHES_PER_SEGMENT);
     }
 
     @Test
-    void deletesWhatRetentionDoesNotKeep() throws Exception {
+    void enforcesRetention() throws Exception {
         startCold(Map.of());
         cluster().configureBroker(1, "log.retention.bytes", "15000");
-        await(topic, replica -> replica.log().logStartOffset() == BATCHES - 2 * BATCHES_A_SEGMENT);
+        await(topic, replica -> replica.log().logStartOffset() == BATCHES - 2 * BATCHES_PER_SEGMENT);
     }
 
     @Test
-    void heedsARetentionThatWasRaisedWhileTheDiskWasRead() throws Exception {
+    void honoursARetentionThatWasRaisedDuringADiskRead() throws Exception {
         startCold(Map.of("log.retention.ms", "-1"));
         int before = broker().disk().coldReaders().size();
-        CountDownLatch stuck = broker().disk().holdColdReads();
+        CountDownLatch blocked = broker().disk().holdColdReads();
         cluster().configureBroker(1, "log.retention.bytes", "15000");
         Eventually.holds(() -> broker().disk().coldReaders().size() > before, () -> "retention does not look");
         cluster().configureBroker(1, "log.retention.bytes", "1000000");
-        written("later", Map.of()); // The broker serves meanwhile, and has the new value by now.
-        stuck.countDown();
+        createAndFill("later", Map.of()); // The broker serves meanwhile, and has the new value by now.
+        blocked.countDown();
 
         Eventually.holds(
                 () -> broker().disk().coldReaders().stream().anyMatch(read -> read.endsWith("080.timeindex")),
                 () -> "retention does not go on");
-        UUID last = written("last", Map.of("retention.bytes", "0"));
+        UUID last = createAndFill("last", Map.of("retention.bytes", "0"));
         await(last, replica -> replica.log().logStartOffset() > 0);
         assertEquals(
                 0,
-                broker().ask(new PartitionKey(topic, 0), r -> r.log().logStartOffset())
+                broker().query(new PartitionKey(topic, 0), r -> r.log().logStartOffset())
                         .orElseThrow());
     }
 }

@@ -71,7 +71,7 @@ class DataPathTest {
             for (int p = 0; p < partitions; p++) {
                 PartitionKey key = new PartitionKey(id, p);
                 Eventually.holds(
-                        () -> cluster().broker(broker).ask(key, a -> true).isPresent(), () -> "not open on " + broker);
+                        () -> cluster().broker(broker).query(key, a -> true).isPresent(), () -> "not open on " + broker);
             }
         }
         return id;
@@ -148,19 +148,19 @@ class DataPathTest {
 
     @ParameterizedTest
     @EnumSource
-    void anAckFromAllMeansThatEveryInSyncLogHasIt(Durability durability) throws Exception {
+    void acksAllMeansThatEveryInSyncReplicaHasTheRecords(Durability durability) throws Exception {
         start(3, durability);
         UUID id = topic("spool", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
             for (int i = 0; i < 50; i++) {
-                var answer = send(client, id, 0, -1, batch("a" + i, "b" + i));
-                assertEquals(0, answer.errorCode());
-                assertEquals(2L * i, answer.baseOffset());
-                long end = answer.baseOffset() + 2;
+                var response = send(client, id, 0, -1, batch("a" + i, "b" + i));
+                assertEquals(0, response.errorCode());
+                assertEquals(2L * i, response.baseOffset());
+                long end = response.baseOffset() + 2;
                 for (int broker : ALL) {
                     long has = cluster()
                             .broker(broker)
-                            .ask(
+                            .query(
                                     new PartitionKey(id, 0),
                                     a -> durability == Durability.SYNC
                                             ? a.log().flushedOffset()
@@ -176,9 +176,9 @@ class DataPathTest {
     /** As while brokers are restarted with another policy, one by one. */
     @ParameterizedTest
     @EnumSource
-    void brokersOfEitherPolicyFollowOneAnother(Durability leaders) throws Exception {
-        start(1, leaders);
-        cluster().start(2, leaders == Durability.SYNC ? Durability.PAGE_CACHE : Durability.SYNC);
+    void brokersOfEitherPolicyFollowOneAnother(Durability leaderDurability) throws Exception {
+        start(1, leaderDurability);
+        cluster().start(2, leaderDurability == Durability.SYNC ? Durability.PAGE_CACHE : Durability.SYNC);
         UUID id = topic("spool", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
             for (int i = 0; i < 20; i++) {
@@ -205,10 +205,10 @@ class DataPathTest {
             }
             for (int i = 0; i < 20; i++) {
                 for (WireClient client : clients) {
-                    ProduceResponse answer = (ProduceResponse) client.receive(ApiKey.PRODUCE, 13);
+                    ProduceResponse response = (ProduceResponse) client.receive(ApiKey.PRODUCE, 13);
                     assertEquals(
                             0,
-                            answer.responses()
+                            response.responses()
                                     .getFirst()
                                     .partitionResponses()
                                     .getFirst()
@@ -222,7 +222,7 @@ class DataPathTest {
     }
 
     @Test
-    void aRepeatedBatchIsAnsweredWithItsFirstOffset() throws Exception {
+    void duplicateBatchReturnsItsOriginalOffset() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("once", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
@@ -231,9 +231,9 @@ class DataPathTest {
                         .producer(7, (short) 0, 0)
                         .add(1, null, ByteBuffer.wrap(new byte[] {1}))
                         .build();
-                var answer = send(client, id, 0, -1, batch);
-                assertEquals(0, answer.errorCode());
-                assertEquals(0, answer.baseOffset());
+                var response = send(client, id, 0, -1, batch);
+                assertEquals(0, response.errorCode());
+                assertEquals(0, response.baseOffset());
             }
             ByteBuffer gap = new BatchBuilder()
                     .producer(7, (short) 0, 5)
@@ -243,7 +243,7 @@ class DataPathTest {
                     ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.code(),
                     send(client, id, 0, -1, gap.duplicate()).errorCode());
 
-            cluster().broker(1).replicas().countedOn(_ -> false);
+            cluster().broker(1).replicas().setLeaseCheck(_ -> false);
             assertEquals(
                     ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
                     send(client, id, 0, -1, gap).errorCode(),
@@ -252,7 +252,7 @@ class DataPathTest {
     }
 
     @Test
-    void aSessionNamesOnlyWhatHasNews() throws Exception {
+    void incrementalFetchListsOnlyChangedPartitions() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("many", 8, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port());
@@ -304,7 +304,7 @@ class DataPathTest {
     }
 
     @Test
-    void fetchesOutsideTheLogOrOfAnotherEpochAreRefused() throws Exception {
+    void fetchesOutsideTheLogOrOfAnotherEpochAreRejected() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("edges", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
@@ -315,7 +315,7 @@ class DataPathTest {
             assertEquals(
                     ErrorCode.UNKNOWN_TOPIC_ID.code(),
                     fetched(client, fetch(new UUID(9, 9), 0, 0).build()).errorCode());
-            cluster().lead(id, 0, -1);
+            cluster().setLeader(id, 0, -1);
             Eventually.holds(
                     () -> fetched(client, fetch(id, 0, 0).build()).errorCode()
                             == ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
@@ -388,10 +388,10 @@ class DataPathTest {
         cluster().kill(1);
         long before = openFiles();
         // Not registered, so that it does no more than recover its logs.
-        var again =
+        var restarted =
                 new TestBroker(1, directory.resolve("broker-1"), Durability.PAGE_CACHE, Map.of(), new FakeTransport());
         long more = openFiles() - before;
-        again.stop();
+        restarted.stop();
         assertTrue(more < 10, () -> more + " files are open");
     }
 
@@ -412,7 +412,7 @@ class DataPathTest {
     }
 
     @Test
-    void recordsAreRefusedWhileTooFewAreInSync() throws Exception {
+    void recordsAreRejectedBelowMinIsr() throws Exception {
         start(3, Durability.SYNC);
         UUID id = topic("strict", 1, Map.of("min.insync.replicas", "3"));
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
@@ -429,7 +429,7 @@ class DataPathTest {
     }
 
     @Test
-    void recordsThatNobodyAcknowledgedGiveWayToTheNewLeaders() throws Exception {
+    void divergentRecordsAreTruncatedForTheNewLeader() throws Exception {
         start(3, Durability.SYNC);
         UUID id = topic("parts", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
@@ -450,18 +450,18 @@ class DataPathTest {
         try (WireClient client = new WireClient(cluster().broker(2).port())) {
             Eventually.holds(
                     () -> {
-                        var answer = send(client, id, 0, 1, batch("anew"));
-                        return answer.errorCode() == 0;
+                        var response = send(client, id, 0, 1, batch("anew"));
+                        return response.errorCode() == 0;
                     },
                     () -> "broker 2 does not lead");
         }
         Eventually.holds(
                 () -> {
                     Optional<Long> one =
-                            cluster().broker(1).ask(key, a -> a.log().logEndOffset());
+                            cluster().broker(1).query(key, a -> a.log().logEndOffset());
                     return one.isPresent()
                             && one.equals(
-                                    cluster().broker(2).ask(key, a -> a.log().logEndOffset()));
+                                    cluster().broker(2).query(key, a -> a.log().logEndOffset()));
                 },
                 () -> "the logs stay apart");
     }
@@ -508,14 +508,14 @@ class DataPathTest {
     }
 
     @Test
-    void aDeletedTopicLeavesNoFilesAndItsNameStartsAnew() throws Exception {
+    void deletedTopicLeavesNoFilesAndItsNameCanBeReused() throws Exception {
         start(1, Durability.SYNC);
         UUID old = topic("again", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
             assertEquals(0, send(client, old, 0, -1, batch("x")).errorCode());
             cluster().deleteTopic(old);
-            UUID anew = topic("again", 1, Map.of());
-            assertEquals(0, send(client, anew, 0, -1, batch("y")).baseOffset());
+            UUID recreated = topic("again", 1, Map.of());
+            assertEquals(0, send(client, recreated, 0, -1, batch("y")).baseOffset());
         }
         Path broker = directory.resolve("broker-1");
         Eventually.holds(
@@ -528,7 +528,7 @@ class DataPathTest {
     }
 
     @Test
-    void whatWasAcknowledgedIsThereAfterEveryBrokerStoppedAndStarted() throws Exception {
+    void acknowledgedRecordsSurviveARestartOfAllBrokers() throws Exception {
         start(3, Durability.SYNC);
         UUID id = topic("stays", 4, Map.of());
         for (int p = 0; p < 4; p++) {
@@ -545,7 +545,7 @@ class DataPathTest {
         }
         int last = ALL.getLast();
         for (int p = 0; p < 4; p++) {
-            cluster().lead(id, p, last);
+            cluster().setLeader(id, p, last);
             int partition = p;
             try (WireClient client = new WireClient(cluster().broker(last).port())) {
                 Eventually.holds(
@@ -555,7 +555,7 @@ class DataPathTest {
     }
 
     @Test
-    void aDirectoryThatNoMetadataExplainsIsSetAsideAndNotDeleted() throws Exception {
+    void strayPartitionDirectoryIsRenamedNotDeleted() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("lost", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {

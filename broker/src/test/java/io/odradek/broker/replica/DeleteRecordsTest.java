@@ -57,7 +57,7 @@ class DeleteRecordsTest {
     private long logStart(int broker, UUID topic) throws Exception {
         return cluster()
                 .broker(broker)
-                .ask(new PartitionKey(topic, 0), a -> a.log().logStartOffset())
+                .query(new PartitionKey(topic, 0), a -> a.log().logStartOffset())
                 .orElse(-1L);
     }
 
@@ -66,7 +66,7 @@ class DeleteRecordsTest {
         for (int i = 0; i < records; i++) {
             batch.add(1000, null, ByteBuffer.wrap(new byte[10]));
         }
-        var answer = client.call(
+        var response = client.call(
                 new ProduceRequest(
                         null,
                         (short) -1,
@@ -78,7 +78,7 @@ class DeleteRecordsTest {
                 13,
                 ProduceResponse.class);
         assertEquals(
-                0, answer.responses().getFirst().partitionResponses().getFirst().errorCode());
+                0, response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     private static DeleteRecordsPartitionResult delete(WireClient client, String topic, int partition, long before)
@@ -97,7 +97,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void theAnswerComesWhenEveryInSyncReplicaHasLetTheRecordsGo() throws Exception {
+    void respondsWhenEveryInSyncReplicaHasDeletedTheRecords() throws Exception {
         UUID id = topic(3, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
             produce(client, id, 20);
@@ -116,7 +116,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void aLogKeepsItsStartOverARestart() throws Exception {
+    void logStartOffsetSurvivesARestart() throws Exception {
         UUID id = topic(1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
             produce(client, id, 10);
@@ -128,7 +128,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void whatCannotBeDeletedIsSaidSo() throws Exception {
+    void invalidDeletionsReturnErrors() throws Exception {
         UUID id = topic(1, Map.of());
         var _ = cluster().createTopic("state", 1, List.of(1), Map.of("cleanup.policy", "compact"));
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
@@ -159,7 +159,7 @@ class DeleteRecordsTest {
             assertEquals(3, delete(client, "spool", 0, 3).lowWatermark());
         }
         var _ = cluster().start(2);
-        cluster().place(id, 0, List.of(1, 2));
+        cluster().reassign(id, 0, List.of(1, 2));
         cluster().await(id, 0, partition -> partition.isr().contains(2));
         assertEquals(3, logStart(2, id));
     }

@@ -35,40 +35,40 @@ class FullDiskTest {
     private long end(int broker, UUID topic) throws Exception {
         return cluster()
                 .broker(broker)
-                .ask(new PartitionKey(topic, 0), a -> a.log().logEndOffset())
+                .query(new PartitionKey(topic, 0), a -> a.log().logEndOffset())
                 .orElse(-1L);
     }
 
     private long watermark(int broker, UUID topic) throws Exception {
         return cluster()
                 .broker(broker)
-                .ask(new PartitionKey(topic, 0), a -> a.replica().highWatermark())
+                .query(new PartitionKey(topic, 0), a -> a.replica().highWatermark())
                 .orElse(-1L);
     }
 
     @Test
-    void aFollowerGoesOnOnceThereIsRoom() throws Exception {
+    void followerResumesOnceSpaceIsFree() throws Exception {
         started = new TestCluster(directory, 2, Durability.SYNC);
         UUID topic = started.createTopic("spool", 1, List.of(1, 2), Map.of());
         Eventually.holds(() -> end(1, topic) == 0 && end(2, topic) == 0, () -> "not open");
-        FillingDisk filled = started.broker(2).disk();
-        filled.full(true);
+        FaultInjectingDisk disk = started.broker(2).disk();
+        disk.setFull(true);
         try (WireClient client = new WireClient(started.broker(1).port())) {
             client.write(topic, 0);
         }
-        Eventually.holds(() -> filled.refused() > 0, () -> "broker 2 never tried to write");
-        filled.full(false);
+        Eventually.holds(() -> disk.rejectedWrites() > 0, () -> "broker 2 never tried to write");
+        disk.setFull(false);
         Eventually.holds(() -> end(2, topic) == 1 && watermark(1, topic) == 1, () -> "broker 2 did not catch up");
     }
 
     @Test
-    void aPartitionThatCouldNotBeCreatedIsOnceThereIsRoom() throws Exception {
+    void partitionThatCouldNotBeCreatedIsCreatedOnceSpaceIsFree() throws Exception {
         started = new TestCluster(directory, 1, Durability.SYNC);
-        FillingDisk filled = started.broker(1).disk();
-        filled.full(true);
+        FaultInjectingDisk disk = started.broker(1).disk();
+        disk.setFull(true);
         UUID topic = started.createTopic("spool", 1, List.of(1), Map.of());
-        Eventually.holds(() -> filled.refused() > 0, () -> "nothing was written");
-        filled.full(false);
+        Eventually.holds(() -> disk.rejectedWrites() > 0, () -> "nothing was written");
+        disk.setFull(false);
         Eventually.holds(() -> end(1, topic) == 0, () -> "it stays offline");
     }
 }

@@ -26,75 +26,75 @@ final class LateFetchTest {
     @Test
     void aSessionThatIsOpenedLateDoesNotEndReplication() throws Exception {
         try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
-            PlayedFollower played = new PlayedFollower(cluster, spool(cluster));
-            writeUntilCommitted(played, 1);
+            FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
+            writeUntilCommitted(follower, 1);
             try (WireClient old = new WireClient(cluster.broker(1).port())) {
-                played.fetch(old, 0, 0, 0, played.mention(0, 0, 1 << 20));
+                follower.fetch(old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));
             }
-            writeUntilCommitted(played, 2);
-            writeUntilCommitted(played, 3);
+            writeUntilCommitted(follower, 2);
+            writeUntilCommitted(follower, 3);
         }
     }
 
     @Test
-    void aSessionOfAFormerProcessTakesNothingFromThePresentOne() throws Exception {
+    void sessionOfAPreviousIncarnationDoesNotReplaceTheCurrentOne() throws Exception {
         try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
-            PlayedFollower played = new PlayedFollower(cluster, spool(cluster));
-            writeUntilCommitted(played, 1);
+            FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
+            writeUntilCommitted(follower, 1);
             try (WireClient old = new WireClient(cluster.broker(1).port())) {
-                FetchResponse answer = played.fetchAs(played.epoch() - 1, old, 0, 0, 0, played.mention(0, 0, 1 << 20));
-                assertRefused(answer);
+                FetchResponse response = follower.fetchAs(follower.epoch() - 1, old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));
+                assertRejected(response);
             }
-            writeUntilCommitted(played, 2);
+            writeUntilCommitted(follower, 2);
         }
     }
 
     /** Where nothing was written, nothing else would make the leader look at that session again. */
     @Test
-    void aSessionThatWasReplacedIsToldSo() throws Exception {
+    void replacedSessionReceivesAnError() throws Exception {
         try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
             cluster.killUnnoticed(2);
-            PlayedFollower played = new PlayedFollower(cluster, spool(cluster));
-            try (WireClient living = new WireClient(cluster.broker(1).port());
+            FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
+            try (WireClient current = new WireClient(cluster.broker(1).port());
                     WireClient old = new WireClient(cluster.broker(1).port())) {
-                int session = played.fetch(living, 0, 0, 0, played.mention(0, 0, 1 << 20))
+                int session = follower.fetch(current, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20))
                         .sessionId();
-                played.fetch(old, 0, 0, 0, played.mention(0, 0, 1 << 20));
-                assertRefused(played.fetch(living, session, 1, 5000));
+                follower.fetch(old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));
+                assertRejected(follower.fetch(current, session, 1, 5000));
             }
         }
     }
 
-    private static void assertRefused(FetchResponse answer) {
+    private static void assertRejected(FetchResponse response) {
         assertEquals(
                 List.of(ErrorCode.REPLICA_NOT_AVAILABLE.code()),
-                answer.responses().stream()
+                response.responses().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .map(FetchResponse.PartitionData::errorCode)
                         .toList());
     }
 
-    private static UUID spool(TestCluster cluster) throws Exception {
+    private static UUID createTopic(TestCluster cluster) throws Exception {
         UUID topic = cluster.createTopic("spool", 1, List.of(1, 2), Map.of());
         Eventually.holds(
                 () -> cluster.broker(1)
-                        .ask(new PartitionKey(topic, 0), a -> a.replica().isLeader())
+                        .query(new PartitionKey(topic, 0), a -> a.replica().isLeader())
                         .orElse(false),
                 () -> "nobody leads");
         return topic;
     }
 
-    private static void writeUntilCommitted(PlayedFollower played, long end) throws Exception {
-        played.write(0);
+    private static void writeUntilCommitted(FakeFollower follower, long end) throws Exception {
+        follower.write(0);
         Eventually.holds(
-                () -> played.cluster()
+                () -> follower.cluster()
                         .broker(1)
-                        .ask(
-                                new PartitionKey(played.topic(), 0),
+                        .query(
+                                new PartitionKey(follower.topic(), 0),
                                 a -> a.replica().highWatermark() == end)
                         .orElseThrow(),
                 () -> "offset " + (end - 1) + " is not committed");
         assertEquals(
-                List.of(1, 2), played.cluster().partition(played.topic(), 0).isr());
+                List.of(1, 2), follower.cluster().partition(follower.topic(), 0).isr());
     }
 }

@@ -81,7 +81,7 @@ class MovingPartitionsTest {
     private long logEnd(int broker, UUID topic) throws Exception {
         return cluster()
                 .broker(broker)
-                .ask(new PartitionKey(topic, 0), a -> a.log().logEndOffset())
+                .query(new PartitionKey(topic, 0), a -> a.log().logEndOffset())
                 .orElse(-1L);
     }
 
@@ -96,10 +96,10 @@ class MovingPartitionsTest {
         for (int i = 0; i < 10; i++) {
             produce(id, "v" + i);
         }
-        cluster().place(id, 0, List.of(3, 1, 2));
+        cluster().reassign(id, 0, List.of(3, 1, 2));
         cluster().await(id, 0, p -> p.isr().containsAll(List.of(1, 2, 3)));
         assertEquals(10, logEnd(3, id));
-        cluster().place(id, 0, List.of(3));
+        cluster().reassign(id, 0, List.of(3));
         Eventually.holds(
                 () -> Files.notExists(log(1, "moves")) && Files.notExists(log(2, "moves")), () -> "a log is left");
         produce(id, "after");
@@ -109,13 +109,13 @@ class MovingPartitionsTest {
 
     /** Deleting takes a while; what is opened anew must be neither the old log nor deleted. */
     @Test
-    void aReplicaThatLeavesAndComesBackAtOnceBeginsWithAnEmptyLog() throws Exception {
+    void replicaThatIsRemovedAndImmediatelyAddedStartsWithAnEmptyLog() throws Exception {
         start(2);
         UUID id = cluster().createTopic("hops", 1, List.of(1, 2), Map.of());
         for (int round = 0; round < 20; round++) {
             produce(id, "v" + round);
-            cluster().place(id, 0, List.of(1));
-            cluster().place(id, 0, List.of(1, 2));
+            cluster().reassign(id, 0, List.of(1));
+            cluster().reassign(id, 0, List.of(1, 2));
             cluster().await(id, 0, p -> p.isr().size() == 2);
             assertEquals(round + 1, logEnd(2, id));
             assertTrue(Files.exists(log(2, "hops")));
@@ -123,7 +123,7 @@ class MovingPartitionsTest {
     }
 
     @Test
-    void aTopicOfTheSameNameIsNotTheOneThatWasDeletedHoweverSoonItComes() throws Exception {
+    void quicklyRecreatedTopicDoesNotInheritTheDeletedLog() throws Exception {
         start(2);
         for (int round = 0; round < 20; round++) {
             UUID id = cluster().createTopic("again", 1, List.of(1, 2), Map.of());

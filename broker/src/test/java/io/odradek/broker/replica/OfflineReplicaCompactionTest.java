@@ -76,9 +76,9 @@ final class OfflineReplicaCompactionTest {
     void aReplicaThatWasRemovedAndAddedWhileOfflineCopiesTheLogAgain() throws Exception {
         try (var cluster = cluster()) {
             var topic = deleteWhileOffline(cluster);
-            cluster.place(topic.id(), 0, List.of(1, 2));
+            cluster.reassign(topic.id(), 0, List.of(1, 2));
             awaitKeyGone(topic, 1, 2);
-            cluster.place(topic.id(), 0, List.of(1, 2, 3));
+            cluster.reassign(topic.id(), 0, List.of(1, 2, 3));
             var _ = cluster.start(3);
             awaitKeyGone(topic, 3);
         }

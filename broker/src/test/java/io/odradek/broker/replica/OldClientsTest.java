@@ -74,7 +74,7 @@ final class OldClientsTest {
         TestCluster cluster = Objects.requireNonNull(started);
         UUID id = cluster.createTopic(name, 1, List.of(1), configs);
         Eventually.holds(
-                () -> cluster.broker(1).ask(new PartitionKey(id, 0), a -> true).isPresent(), () -> "not open");
+                () -> cluster.broker(1).query(new PartitionKey(id, 0), a -> true).isPresent(), () -> "not open");
         return id;
     }
 
@@ -163,7 +163,7 @@ final class OldClientsTest {
     }
 
     @Test
-    void whatOldClientsWriteOldAndNewClientsRead() throws Exception {
+    void recordsFromOldClientsAreReadByOldAndNewClients() throws Exception {
         topic("spool", Map.of());
         List<String> all = new ArrayList<>();
         for (int version = 0; version <= 2; version++) {
@@ -173,10 +173,10 @@ final class OldClientsTest {
                     values.add("v" + version + " " + codec.type() + " " + i);
                 }
                 ByteBuffer records = set(version < 2 ? 0 : 1, codec, values);
-                var answer = send(version, "spool", version % 2 == 0 ? -1 : 1, records);
-                assertEquals(0, answer.errorCode());
-                assertEquals(all.size(), answer.baseOffset());
-                assertEquals(-1, answer.logAppendTimeMs());
+                var response = send(version, "spool", version % 2 == 0 ? -1 : 1, records);
+                assertEquals(0, response.errorCode());
+                assertEquals(all.size(), response.baseOffset());
+                assertEquals(-1, response.logAppendTimeMs());
                 all.addAll(values);
             }
         }
@@ -215,8 +215,8 @@ final class OldClientsTest {
         }
         long next = 0;
         for (int i = 0; i < 120; i++) {
-            var answer = (ProduceResponse) client().receive(ApiKey.PRODUCE, i % 3);
-            var found = answer.responses().getFirst().partitionResponses().getFirst();
+            var response = (ProduceResponse) client().receive(ApiKey.PRODUCE, i % 3);
+            var found = response.responses().getFirst().partitionResponses().getFirst();
             assertEquals(0, found.errorCode());
             assertEquals(next, found.baseOffset());
             next += i % 5 == 0 ? 400 : 1;
@@ -224,20 +224,20 @@ final class OldClientsTest {
     }
 
     @Test
-    void theTopicsTimeReplacesTheirs() throws Exception {
+    void logAppendTimeReplacesTheClientsTimestamps() throws Exception {
         topic("stamped", Map.of("message.timestamp.type", "LogAppendTime"));
-        var answer = send(2, "stamped", 1, set(1, CODECS.get(1), List.of("a", "b")));
-        assertEquals(0, answer.errorCode());
-        assertTrue(answer.logAppendTimeMs() > 1_000);
+        var response = send(2, "stamped", 1, set(1, CODECS.get(1), List.of("a", "b")));
+        assertEquals(0, response.errorCode());
+        assertTrue(response.logAppendTimeMs() > 1_000);
         var record = MemoryRecords.readableRecords(bytes(fetch(2, "stamped", 0, 1 << 20)))
                 .records()
                 .iterator()
                 .next();
-        assertEquals(answer.logAppendTimeMs(), record.timestamp());
+        assertEquals(response.logAppendTimeMs(), record.timestamp());
     }
 
     @Test
-    void refusalsHaveTheCodesThatOldClientsKnow() throws Exception {
+    void rejectionsUseErrorCodesThatOldClientsKnow() throws Exception {
         topic("small", Map.of("max.message.bytes", "1000"));
         topic("compacted", Map.of("cleanup.policy", "compact"));
         ByteBuffer corrupt = set(1, Compression.NONE, List.of("value"));
@@ -266,7 +266,7 @@ final class OldClientsTest {
     }
 
     @Test
-    void aFailureWithoutAnAnswerClosesTheConnection() throws Exception {
+    void failureWithAcksZeroClosesTheConnection() throws Exception {
         topic("quiet", Map.of());
         client().send(produce("quiet", 0, set(0, CODECS.get(2), List.of("unanswered"))), 0);
         assertEquals(
@@ -277,7 +277,7 @@ final class OldClientsTest {
     }
 
     @Test
-    void zstdIsToldApartByVersion() throws Exception {
+    void zstdSupportDependsOnTheApiVersion() throws Exception {
         topic("mixed", Map.of());
         topic("zstd", Map.of("compression.type", "zstd"));
         for (String topic : List.of("mixed", "zstd")) {
@@ -354,7 +354,7 @@ final class OldClientsTest {
     }
 
     @Test
-    void theEndOfAnEpochIsToldInEveryVersion() throws Exception {
+    void epochEndOffsetIsReturnedInEveryVersion() throws Exception {
         topic("epochs", Map.of());
         send(0, "epochs", 1, set(0, Compression.NONE, List.of("v")));
         for (int version = 0; version <= 1; version++) {
@@ -376,7 +376,7 @@ final class OldClientsTest {
     }
 
     @Test
-    void whatIsStoredIsFormat2() throws Exception {
+    void recordsAreStoredInFormat2() throws Exception {
         topic("stored", Map.of());
         send(0, "stored", 1, set(0, CODECS.get(3), List.of("a", "b")));
         var data = fetch(4, "stored", 0, 1 << 20);

@@ -2,11 +2,11 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
-import io.odradek.broker.replica.rules.FetchVerdict;
-import io.odradek.broker.replica.rules.IsrAnswer;
+import io.odradek.broker.replica.rules.FetchValidation;
+import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionReplica;
-import io.odradek.broker.replica.rules.ReplicaRules;
+import io.odradek.broker.replica.rules.ReplicationPolicy;
 import io.odradek.broker.replica.rules.SimLog;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.api.ErrorCode;
@@ -60,7 +60,7 @@ final class ReplicationSimulation {
     private final Durability durability;
     private final SimController controller;
     private final List<Node> nodes = new ArrayList<>();
-    private final TreeMap<Long, List<Runnable>> agenda = new TreeMap<>();
+    private final TreeMap<Long, List<Runnable>> scheduled = new TreeMap<>();
     private final Map<Long, SimLog.Entry> acked = new TreeMap<>();
     private final int minIsr;
     private final long[][] links = new long[4][4];
@@ -91,7 +91,7 @@ final class ReplicationSimulation {
     }
 
     private void after(long nanos, Runnable task) {
-        agenda.computeIfAbsent(now + nanos, _ -> new ArrayList<>()).add(task);
+        scheduled.computeIfAbsent(now + nanos, _ -> new ArrayList<>()).add(task);
     }
 
     private void toNode(Node node, long delay, Runnable task) {
@@ -150,14 +150,14 @@ final class ReplicationSimulation {
     private void tick(Node node) {
         if (node.replica != null) {
             node.replica.tick(now);
-            settled(node);
+            afterStep(node);
         }
     }
 
     private void advance() {
         long until = now + random.nextLong(1, 3 * MS);
-        while (!agenda.isEmpty() && agenda.firstKey() <= until) {
-            var due = agenda.pollFirstEntry();
+        while (!scheduled.isEmpty() && scheduled.firstKey() <= until) {
+            var due = scheduled.pollFirstEntry();
             now = Math.max(now, due.getKey());
             for (Runnable task : due.getValue()) {
                 task.run();
@@ -168,7 +168,7 @@ final class ReplicationSimulation {
 
     private void produce() {
         Node node = nodes.get(random.nextInt(3));
-        if (node.replica == null || node.replica.appendGate(true) != ErrorCode.NONE) {
+        if (node.replica == null || node.replica.checkAppend(true) != ErrorCode.NONE) {
             return;
         }
         for (int i = random.nextInt(1, 4); i > 0; i--) {
@@ -177,7 +177,7 @@ final class ReplicationSimulation {
         }
         node.replica.logChanged(now);
         flush(node);
-        settled(node);
+        afterStep(node);
     }
 
     private void flush(Node node) {
@@ -189,18 +189,18 @@ final class ReplicationSimulation {
             node.log.flushedTo(node.flushing);
             node.flushing = -1;
             node.replica().logChanged(now);
-            settled(node);
+            afterStep(node);
             progress(node);
             flush(node);
         });
     }
 
     /** What a shell does after each step: answer waiters, send proposals. */
-    private void settled(Node node) {
+    private void afterStep(Node node) {
         PartitionReplica replica = node.replica();
         while (replica.isLeader() && !node.waiting.isEmpty() && node.waiting.firstKey() < replica.highWatermark()) {
             long offset = node.waiting.pollFirstEntry().getKey();
-            if (replica.enoughInSync()) {
+            if (replica.hasMinIsr()) {
                 acked.put(offset, node.log.at(offset));
             }
         }
@@ -212,15 +212,15 @@ final class ReplicationSimulation {
 
     private void propose(Node node, IsrProposal proposal) {
         toNode(node, delay(), () -> {
-            IsrAnswer answer = controller.alter(node.id, proposal);
+            AlterIsrResult response = controller.alter(node.id, proposal);
             publish();
             if (lost()) {
                 propose(node, proposal);
                 return;
             }
             toNode(node, delay(), () -> {
-                node.replica().altered(answer, now);
-                settled(node);
+                node.replica().onAlterIsrResult(response, now);
+                afterStep(node);
             });
         });
     }
@@ -240,17 +240,17 @@ final class ReplicationSimulation {
         }
         node.seen = image;
         PartitionReplica replica = node.replica();
-        if (replica.apply(image, minIsr, now) == PartitionReplica.Change.NEW_EPOCH) {
+        if (replica.apply(image, minIsr, now) == PartitionReplica.RoleChange.NEW_EPOCH) {
             node.waiting.clear();
             fetch(node, replica.leaderEpoch());
         }
-        settled(node);
+        afterStep(node);
     }
 
     private void boot(Node node) {
         node.brokerEpoch = controller.register(node.id);
         node.replica = new PartitionReplica(
-                new ReplicaRules(node.id, durability, 300 * MS, 50 * MS, false),
+                new ReplicationPolicy(node.id, durability, 300 * MS, 50 * MS, false),
                 controller::mayJoin,
                 node.log,
                 node.checkpoint);
@@ -301,20 +301,20 @@ final class ReplicationSimulation {
         long offset = node.log.logEndOffset();
         int last = node.log.latestEpoch();
         long flushed = node.log.flushedOffset();
-        Runnable again = () -> toNode(node, 20 * MS, () -> fetch(node, epoch));
+        Runnable retry = () -> toNode(node, 20 * MS, () -> fetch(node, epoch));
         if (lost() || leader.replica == null) {
-            again.run();
+            retry.run();
             return;
         }
         long brokerEpoch = node.brokerEpoch;
         overLink(node, leader, () -> {
-            FetchVerdict verdict =
+            FetchValidation verdict =
                     leader.replica().followerFetch(node.id, brokerEpoch, epoch, last, offset, flushed, now);
-            List<SimLog.Entry> data = verdict instanceof FetchVerdict.Granted(long from, long limit)
+            List<SimLog.Entry> data = verdict instanceof FetchValidation.Granted(long from, long limit)
                     ? leader.log.read(from, limit)
                     : List.of();
             long hw = leader.replica().highWatermark();
-            settled(leader);
+            afterStep(leader);
             if (!lost()) {
                 overLink(leader, node, () -> fetched(node, epoch, request, verdict, data, hw));
             }
@@ -327,14 +327,14 @@ final class ReplicationSimulation {
         });
     }
 
-    private void fetched(Node node, int epoch, long request, FetchVerdict verdict, List<SimLog.Entry> data, long hw) {
+    private void fetched(Node node, int epoch, long request, FetchValidation verdict, List<SimLog.Entry> data, long hw) {
         PartitionReplica replica = node.replica();
         if (!replica.isFollower() || replica.leaderEpoch() != epoch || node.fetches != request) {
             return;
         }
         switch (verdict) {
-            case FetchVerdict.Refused _ -> {}
-            case FetchVerdict.Diverging(EpochEnd end) -> {
+            case FetchValidation.Rejected _ -> {}
+            case FetchValidation.Diverging(EpochEnd end) -> {
                 long target = replica.truncationTarget(end);
                 if (target >= node.log.logEndOffset()) {
                     throw new AssertionError(
@@ -342,14 +342,14 @@ final class ReplicationSimulation {
                 }
                 node.log.truncateTo(target);
                 node.flushing = Math.min(node.flushing, target);
-                if (replica.truncated() > 0) {
+                if (replica.onTruncated() > 0) {
                     throw new AssertionError("committed records truncated on node " + node.id);
                 }
                 truncations++;
             }
-            case FetchVerdict.Granted _ -> {
+            case FetchValidation.Granted _ -> {
                 node.log.append(data);
-                replica.leaderWatermark(epoch, hw);
+                replica.updateLeaderWatermark(epoch, hw);
                 flush(node);
             }
         }
@@ -372,7 +372,7 @@ final class ReplicationSimulation {
         long brokerEpoch = node.brokerEpoch;
         overLink(node, leader, () -> {
             leader.replica().followerProgress(node.id, brokerEpoch, epoch, end, flushed, now);
-            settled(leader);
+            afterStep(leader);
         });
     }
 

@@ -13,11 +13,11 @@ class ReplicationSimulationTest {
     /** Replay one with {@code -Dreplica.seed=N}. */
     @ParameterizedTest
     @EnumSource
-    void nothingAcknowledgedIsLostWhateverCrashes(Durability durability) {
+    void noAcknowledgedRecordIsLostUnderCrashes(Durability durability) {
         Long only = Long.getLong("replica.seed");
         long first = only != null ? only : Long.getLong("odradek.firstSeed", 1);
         int acked = 0;
-        int cuts = 0;
+        int truncations = 0;
         for (long seed = first; seed < first + (only != null ? 1 : SEEDS); seed++) {
             ReplicationSimulation simulation = new ReplicationSimulation(new Random(seed), durability);
             try {
@@ -28,7 +28,7 @@ class ReplicationSimulationTest {
                         durability + ": replay with ./test broker ReplicationSimulationTest -Dreplica.seed=" + seed, e);
             }
             acked += simulation.acknowledged();
-            cuts += simulation.truncations;
+            truncations += simulation.truncations;
         }
         System.out.println("replication simulation "
                 + durability
@@ -37,12 +37,12 @@ class ReplicationSimulationTest {
                 + ", "
                 + acked
                 + " records acknowledged, "
-                + cuts
+                + truncations
                 + " logs cut");
         if (only != null) {
             return;
         }
         assertTrue(acked > 1000, "only " + acked + " records were acknowledged");
-        assertTrue(cuts > 0, "no log was ever cut");
+        assertTrue(truncations > 0, "no log was ever cut");
     }
 }

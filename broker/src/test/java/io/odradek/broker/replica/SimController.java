@@ -1,6 +1,6 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.replica.rules.IsrAnswer;
+import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionImages;
 import io.odradek.controller.image.PartitionImage;
@@ -117,14 +117,14 @@ final class SimController {
         elr.remove(id);
     }
 
-    IsrAnswer alter(int from, IsrProposal proposal) {
+    AlterIsrResult alter(int from, IsrProposal proposal) {
         if (leader != from || proposal.leaderEpoch() != leaderEpoch || proposal.partitionEpoch() != partitionEpoch) {
-            return new IsrAnswer.Superseded(proposal);
+            return new AlterIsrResult.Superseded(proposal);
         }
         List<Integer> next = new ArrayList<>();
         for (IsrProposal.Member member : proposal.members()) {
             if (!mayJoin(member.brokerId(), member.brokerEpoch())) {
-                return new IsrAnswer.Refused(proposal);
+                return new AlterIsrResult.Rejected(proposal);
             }
             next.add(member.brokerId());
         }
@@ -134,6 +134,6 @@ final class SimController {
             elr.clear();
         }
         partitionEpoch++;
-        return new IsrAnswer.Accepted(proposal, isr, partitionEpoch);
+        return new AlterIsrResult.Accepted(proposal, isr, partitionEpoch);
     }
 }

@@ -73,7 +73,7 @@ final class StoredConfigsTest {
     }
 
     @Test
-    void whatTheOthersSayStillCounts() {
+    void invalidValueFallsBackToTheNextSource() {
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of(), 1);
         ClusterImage image = ClusterImage.EMPTY.apply(
                 1,

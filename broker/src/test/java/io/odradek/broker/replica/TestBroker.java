@@ -2,14 +2,14 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.api.DataApis;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.LogDirs;
+import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.net.KafkaPort;
-import io.odradek.broker.net.NetMetrics;
+import io.odradek.broker.net.SocketServer;
+import io.odradek.broker.net.NetworkMetrics;
 import io.odradek.broker.net.PeerClient;
-import io.odradek.broker.net.PortSettings;
+import io.odradek.broker.net.SocketServerSettings;
 import io.odradek.broker.net.Shards;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.Durability;
@@ -43,9 +43,9 @@ final class TestBroker {
     private final Shards loops = new Shards(SHARDS);
     private final ExecutorService io = Executors.newFixedThreadPool(4);
     private final MetadataView view = new MetadataView();
-    private final FillingDisk disk = new FillingDisk();
-    private final ReplicaService replicas;
-    private final KafkaPort port;
+    private final FaultInjectingDisk disk = new FaultInjectingDisk();
+    private final ReplicaManager replicas;
+    private final SocketServer port;
     private final int bound;
 
     TestBroker(int id, Path directory, Durability durability, Map<String, String> settings, ControlTransport control)
@@ -58,24 +58,24 @@ final class TestBroker {
         for (int i = 0; i < SHARDS; i++) {
             shards.add(loops.shard(i));
         }
-        var ground = new ReplicaGround(
+        var context = new ReplicaContext(
                 disk,
                 new PartitionShards(shards),
                 loops.control(),
                 io,
                 control,
                 new PeerClient(loops, "broker-" + id),
-                why -> {
-                    throw new AssertionError(why);
+                reason -> {
+                    throw new AssertionError(reason);
                 });
-        replicas = ReplicaService.start(
-                ground,
-                LogDirs.of(directory, new UUID(id, 1)),
+        replicas = ReplicaManager.start(
+                context,
+                ConfiguredLogDirs.of(directory, new UUID(id, 1)),
                 ReplicaSettings.of(config, id, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30)),
                 TopicConfigs.ofBroker(config.given(), id));
         view.addListener(replicas);
-        port = new KafkaPort(
-                loops, new PortSettings(100 << 20, 100, REQUEST_BYTES, -1, -1, 50, 1000, 1000, -1), new NetMetrics());
+        port = new SocketServer(
+                loops, new SocketServerSettings(100 << 20, 100, REQUEST_BYTES, -1, -1, 50, 1000, 1000, -1), new NetworkMetrics());
         bound = port.open(
                         "PLAINTEXT",
                         "127.0.0.1",
@@ -90,7 +90,7 @@ final class TestBroker {
                 .port();
     }
 
-    FillingDisk disk() {
+    FaultInjectingDisk disk() {
         return disk;
     }
 
@@ -102,7 +102,7 @@ final class TestBroker {
         return bound;
     }
 
-    ReplicaService replicas() {
+    ReplicaManager replicas() {
         return replicas;
     }
 
@@ -111,9 +111,9 @@ final class TestBroker {
     }
 
     /** What a shard says of a partition; empty while it is not open. */
-    <T> Optional<T> ask(PartitionKey key, Function<PartitionAccess, T> question) throws Exception {
+    <T> Optional<T> query(PartitionKey key, Function<PartitionAccess, T> function) throws Exception {
         int at = replicas.shards().indexOf(key.topicId(), key.partition());
-        return replicas.gather(part -> Optional.ofNullable(part.access(key)).map(question))
+        return replicas.gather(part -> Optional.ofNullable(part.access(key)).map(function))
                 .get(10, TimeUnit.SECONDS)
                 .get(at);
     }

@@ -82,8 +82,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The same, where its policy is not that of the others. */
-    TestBroker start(int id, Durability own) throws Exception {
-        TestBroker broker = new TestBroker(id, directory.resolve("broker-" + id), own, settings, new Control());
+    TestBroker start(int id, Durability policy) throws Exception {
+        TestBroker broker = new TestBroker(id, directory.resolve("broker-" + id), policy, settings, new FakeController());
         brokers.put(id, broker);
         synchronized (this) {
             apply(MetadataRecord.newBuilder()
@@ -129,7 +129,7 @@ final class TestCluster implements AutoCloseable {
                         .setBrokerEpoch(registered(id).epoch())
                         .setFenced(true))
                 .build());
-        image.topics().values().forEach(topic -> topic.partitions().forEach(p -> without(topic.id(), p, id, records)));
+        image.topics().values().forEach(topic -> topic.partitions().forEach(p -> removeFromIsr(topic.id(), p, id, records)));
         apply(records.toArray(MetadataRecord[]::new));
     }
 
@@ -137,7 +137,7 @@ final class TestCluster implements AutoCloseable {
         return Objects.requireNonNull(image.brokers().get(id));
     }
 
-    private static void without(UUID topic, PartitionImage partition, int id, List<MetadataRecord> records) {
+    private static void removeFromIsr(UUID topic, PartitionImage partition, int id, List<MetadataRecord> records) {
         List<Integer> isr = new ArrayList<>(partition.isr());
         boolean shrinks = isr.size() > 1 && isr.remove(/* element */ (Integer) id);
         if (!shrinks && partition.leader() != id) {
@@ -164,7 +164,7 @@ final class TestCluster implements AutoCloseable {
                 .build());
     }
 
-    synchronized void lead(UUID topic, int partition, int leader) {
+    synchronized void setLeader(UUID topic, int partition, int leader) {
         apply(MetadataRecord.newBuilder()
                 .setPartitionChange(PartitionChangeRecord.newBuilder()
                         .setTopicId(Uuids.toProto(topic))
@@ -174,7 +174,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The partition's replicas are others; those that stay, stay in sync. */
-    synchronized void place(UUID topic, int partition, List<Integer> replicas) {
+    synchronized void reassign(UUID topic, int partition, List<Integer> replicas) {
         PartitionImage now = partition(topic, partition);
         List<Integer> isr = now.isr().stream().filter(replicas::contains).toList();
         PartitionChangeRecord.Builder change = PartitionChangeRecord.newBuilder()
@@ -259,7 +259,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The controller as brokers see it. */
-    private final class Control implements ControlTransport {
+    private final class FakeController implements ControlTransport {
         @Override
         public CompletableFuture<AlterPartitionResponse> alterPartition(AlterPartitionRequest request) {
             synchronized (TestCluster.this) {
@@ -316,17 +316,17 @@ final class TestCluster implements AutoCloseable {
         }
 
         @Override
-        public Stream<SessionRequest> session(Incoming<SessionResponse> incoming) {
+        public Stream<SessionRequest> session(StreamListener<SessionResponse> listener) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public Optional<Stream<SessionRequest>> sessionElsewhere(Incoming<SessionResponse> incoming) {
+        public Optional<Stream<SessionRequest>> sessionWithAnotherController(StreamListener<SessionResponse> listener) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public Stream<MetadataRequest> metadata(MetadataRequest request, Incoming<MetadataUpdate> incoming) {
+        public Stream<MetadataRequest> metadata(MetadataRequest request, StreamListener<MetadataUpdate> listener) {
             throw new UnsupportedOperationException();
         }
 

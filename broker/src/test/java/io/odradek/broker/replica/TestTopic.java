@@ -48,7 +48,7 @@ record TestTopic(TestCluster cluster, UUID id) {
         int epoch = cluster.partition(id, 0).leaderEpoch();
         Eventually.holds(
                 () -> cluster.broker(leader)
-                        .ask(new PartitionKey(id, 0), access -> access.replica().leaderEpoch() == epoch)
+                        .query(new PartitionKey(id, 0), access -> access.replica().leaderEpoch() == epoch)
                         .orElse(false),
                 () -> "no leader");
         var data = new ProduceRequest.TopicProduceData(
@@ -68,7 +68,7 @@ record TestTopic(TestCluster cluster, UUID id) {
 
     boolean holds(int broker, Predicate<PartitionLog> condition) throws Exception {
         return cluster.broker(broker)
-                .ask(new PartitionKey(id, 0), access -> condition.test(access.log()))
+                .query(new PartitionKey(id, 0), access -> condition.test(access.log()))
                 .orElse(false);
     }
 

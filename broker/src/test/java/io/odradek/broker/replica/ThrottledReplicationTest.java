@@ -48,10 +48,10 @@ final class ThrottledReplicationTest {
     }
 
     private static void send(WireClient client, UUID topic, int bytes) throws Exception {
-        Eventually.holds(() -> isTaken(client, topic, bytes), () -> "not taken");
+        Eventually.holds(() -> isAccepted(client, topic, bytes), () -> "not taken");
     }
 
-    private static boolean isTaken(WireClient client, UUID topic, int bytes) throws Exception {
+    private static boolean isAccepted(WireClient client, UUID topic, int bytes) throws Exception {
         byte[] value = new byte[bytes];
         new SplittableRandom(bytes).nextBytes(value);
         var records = new ByteRecords(
@@ -73,7 +73,7 @@ final class ThrottledReplicationTest {
 
     private long copied(UUID topic) throws Exception {
         return cluster.broker(3)
-                        .ask(new PartitionKey(topic, 0), a -> a.log().logEndOffset())
+                        .query(new PartitionKey(topic, 0), a -> a.log().logEndOffset())
                         .orElse(0L)
                 * BATCH_BYTES;
     }
@@ -84,7 +84,7 @@ final class ThrottledReplicationTest {
         "follower.replication.throttled, 0:3, 3",
         "follower.replication.throttled, *, 3"
     })
-    void aNewReplicaIsCopiedAsFastAsTheQuotaSays(String quota, String replicas, int broker) throws Exception {
+    void newReplicaIsCopiedAtTheQuotaRate(String quota, String replicas, int broker) throws Exception {
         UUID other = cluster.createTopic("other", 1, List.of(1, 2, 3), Map.of());
         UUID moving = cluster.createTopic("moving", 1, List.of(1, 2), Map.of(quota + ".replicas", replicas));
         try (WireClient client = new WireClient(cluster.broker(1).port())) {
@@ -92,17 +92,17 @@ final class ThrottledReplicationTest {
             for (int i = 0; i < BATCHES; i++) {
                 send(client, moving, BATCH_BYTES);
             }
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             // Only now: a quota that nobody uses saves up for one window.
             cluster.configureBroker(broker, quota + ".rate", Long.toString(RATE));
-            cluster.place(moving, 0, List.of(1, 2, 3));
+            cluster.reassign(moving, 0, List.of(1, 2, 3));
             long seconds = 2;
             long longestNanos = 0;
             long elapsed = 0;
             while (elapsed < seconds * 1_000_000_000) {
                 long sent = System.nanoTime();
                 send(client, other, 100);
-                elapsed = System.nanoTime() - begun;
+                elapsed = System.nanoTime() - startNanos;
                 longestNanos = Math.max(longestNanos, System.nanoTime() - sent);
                 long allowed = RATE * elapsed / 1_000_000_000 + SLACK;
                 long copied = copied(moving);
@@ -126,7 +126,7 @@ final class ThrottledReplicationTest {
 
     @ParameterizedTest
     @CsvSource({"leader.replication.throttled, 1", "follower.replication.throttled, 2"})
-    void aFollowerInSyncIsNeverHeldBack(String quota, int broker) throws Exception {
+    void inSyncFollowerIsNeverThrottled(String quota, int broker) throws Exception {
         cluster.configureBroker(broker, quota + ".rate", "10");
         UUID topic = cluster.createTopic("insync", 1, List.of(1, 2), Map.of(quota + ".replicas", "*"));
         try (WireClient client = new WireClient(cluster.broker(1).port())) {

@@ -41,11 +41,11 @@ final class TrailingWatermarkTest {
         topic = cluster().createTopic("spool", PARTITIONS, List.of(1, 2, 3), Map.of());
         for (int i = 0; i < PARTITIONS; i++) {
             PartitionKey key = new PartitionKey(topic, i);
-            cluster().lead(topic, i, 1);
+            cluster().setLeader(topic, i, 1);
             Eventually.holds(
                     () -> cluster()
                             .broker(1)
-                            .ask(key, a -> a.replica().isLeader())
+                            .query(key, a -> a.replica().isLeader())
                             .orElse(false),
                     () -> key + " has no leader");
         }
@@ -63,18 +63,18 @@ final class TrailingWatermarkTest {
     }
 
     @Test
-    void whatWasCommittedWhileRecordsWaitedIsToldAfterThem() throws Exception {
+    void watermarkThatAdvancedWhileRecordsWaitedIsSentAfterThem() throws Exception {
         List<WireClient> followers = new ArrayList<>();
         int[] sessions = new int[PARTITIONS];
         for (int i = 0; i < PARTITIONS; i++) {
             WireClient follower = new WireClient(cluster().broker(1).port());
             followers.add(follower);
-            sessions[i] = played().fetch(follower, 0, 0, 0, played().mention(i, 0, 1 << 20))
+            sessions[i] = follower().fetch(follower, 0, 0, 0, follower().fetchPartition(i, 0, 1 << 20))
                     .sessionId();
-            played().write(i);
-            assertEquals(0, watermark(played().fetch(follower, sessions[i], 1, 5000)));
-            played().fetch(follower, sessions[i], 2, 0, played().mention(i, 1, 0));
-            played().write(i);
+            follower().write(i);
+            assertEquals(0, watermark(follower().fetch(follower, sessions[i], 1, 5000)));
+            follower().fetch(follower, sessions[i], 2, 0, follower().fetchPartition(i, 1, 0));
+            follower().write(i);
         }
         // The second records wait for requests of broker 2 when the first ones are committed.
         cluster().fence(3);
@@ -83,48 +83,48 @@ final class TrailingWatermarkTest {
             Eventually.holds(
                     () -> cluster()
                             .broker(1)
-                            .ask(key, a -> a.replica().highWatermark() == 1)
+                            .query(key, a -> a.replica().highWatermark() == 1)
                             .orElseThrow(),
                     () -> key + " commits nothing");
         }
         for (int i = 0; i < PARTITIONS; i++) {
             WireClient follower = followers.get(i);
-            long told = watermark(played().fetch(follower, sessions[i], 3, 5000));
-            if (told < 1) {
-                told = watermark(played().fetch(follower, sessions[i], 4, 300));
+            long highWatermark = watermark(follower().fetch(follower, sessions[i], 3, 5000));
+            if (highWatermark < 1) {
+                highWatermark = watermark(follower().fetch(follower, sessions[i], 4, 300));
             }
-            assertEquals(1, told, "partition " + i);
+            assertEquals(1, highWatermark, "partition " + i);
             follower.close();
         }
     }
 
     /** As followers do that have had no news for long. */
     @Test
-    void whoAsksWithMuchPatienceIsToldSoon() throws Exception {
+    void fetchWithALongMaxWaitReceivesTheWatermarkSoon() throws Exception {
         try (WireClient follower = new WireClient(cluster().broker(1).port())) {
-            int session = played().fetch(follower, 0, 0, 0, played().mention(0, 0, 1 << 20))
+            int session = follower().fetch(follower, 0, 0, 0, follower().fetchPartition(0, 0, 1 << 20))
                     .sessionId();
-            played().write(0);
-            assertEquals(0, watermark(played().fetch(follower, session, 1, 5000)));
-            played().fetch(follower, session, 2, 0, played().mention(0, 1, 0));
+            follower().write(0);
+            assertEquals(0, watermark(follower().fetch(follower, session, 1, 5000)));
+            follower().fetch(follower, session, 2, 0, follower().fetchPartition(0, 1, 0));
             cluster().fence(3);
-            long began = System.nanoTime();
-            long told = -1;
-            for (int epoch = 3; told < 1; epoch++) {
-                told = watermark(played().fetch(follower, session, epoch, 15_000));
+            long startNanos = System.nanoTime();
+            long highWatermark = -1;
+            for (int epoch = 3; highWatermark < 1; epoch++) {
+                highWatermark = watermark(follower().fetch(follower, session, epoch, 15_000));
             }
-            assertTrue(System.nanoTime() - began < 10_000_000_000L, "it waited to the end");
+            assertTrue(System.nanoTime() - startNanos < 10_000_000_000L, "it waited to the end");
         }
     }
 
-    private PlayedFollower played() {
-        return new PlayedFollower(cluster(), topic);
+    private FakeFollower follower() {
+        return new FakeFollower(cluster(), topic);
     }
 
     /** What the answer says is committed; -1 when it says nothing. */
-    private static long watermark(FetchResponse answer) {
-        return answer.responses().isEmpty()
+    private static long watermark(FetchResponse response) {
+        return response.responses().isEmpty()
                 ? -1
-                : answer.responses().getFirst().partitions().getFirst().highWatermark();
+                : response.responses().getFirst().partitions().getFirst().highWatermark();
     }
 }

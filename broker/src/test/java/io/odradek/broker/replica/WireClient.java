@@ -61,9 +61,9 @@ final class WireClient implements AutoCloseable {
         var records = new ProduceRequest.PartitionProduceData(partition, new ByteRecords(batch.build()));
         var request = new ProduceRequest(
                 null, (short) 1, 5000, List.of(new ProduceRequest.TopicProduceData("", topic, List.of(records))));
-        ProduceResponse answer = call(request, 13, ProduceResponse.class);
+        ProduceResponse response = call(request, 13, ProduceResponse.class);
         assertEquals(
-                0, answer.responses().getFirst().partitionResponses().getFirst().errorCode());
+                0, response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     @Override

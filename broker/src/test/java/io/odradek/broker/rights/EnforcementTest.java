@@ -1,7 +1,7 @@
 package io.odradek.broker.rights;
 
-import static io.odradek.broker.rights.GuardedNode.INTERNAL;
-import static io.odradek.broker.rights.GuardedNode.produce;
+import static io.odradek.broker.rights.AuthorizingTestNode.INTERNAL;
+import static io.odradek.broker.rights.AuthorizingTestNode.produce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,7 +33,7 @@ final class EnforcementTest {
     private static final UUID INCARNATION = BrokerClientIds.incarnation(new UUID(7, 7));
 
     /** Everything that brokers send each other without an ACL. */
-    private static final List<Request> OF_BROKERS = List.of(
+    private static final List<Request> INTER_BROKER_REQUESTS = List.of(
             produce("dlq"),
             FetchRequest.builder().replicaId(2).build(),
             ListOffsetsRequest.builder()
@@ -52,18 +52,18 @@ final class EnforcementTest {
             WriteShareGroupStateRequest.builder().build(),
             DeleteShareGroupStateRequest.builder().build());
 
-    private final GuardedNode node = new GuardedNode(Authority.Mode.ENFORCE, null);
+    private final AuthorizingTestNode node = new AuthorizingTestNode(Authorizer.Mode.ENFORCE, null);
 
     private static Acl acl(
-            Resource resource, String name, String principal, String host, Operation operation, boolean allow) {
+            AclResourceType resource, String name, String principal, String host, AclOperation operation, boolean allow) {
         return new Acl(resource.code(), name, AclFilter.LITERAL, principal, host, operation.code(), allow ? 3 : 2);
     }
 
     @Test
-    void theInterBrokerListenerGivesAClientNoRights() {
+    void theInterBrokerListenerGivesAClientNoPermissions() {
         String broker = node.register(2, INCARNATION);
-        node.add(acl(Resource.TOPIC, "dlq", ANONYMOUS, "*", Operation.WRITE, false));
-        for (Request request : OF_BROKERS) {
+        node.add(acl(AclResourceType.TOPIC, "dlq", ANONYMOUS, "*", AclOperation.WRITE, false));
+        for (Request request : INTER_BROKER_REQUESTS) {
             String api = request.apiKey().toString();
             assertFalse(node.send(ANONYMOUS, INTERNAL, "client", request), api);
             assertFalse(node.send(ANONYMOUS, INTERNAL, "broker-2-fetcher", request), api);
@@ -75,7 +75,7 @@ final class EnforcementTest {
     }
 
     @Test
-    void aBrokerOfAnEarlierReleaseKeepsItsRightsUntilItIsUpgraded() {
+    void aBrokerOfAnEarlierReleaseKeepsItsPermissionsUntilItIsUpgraded() {
         String broker = node.register(2, UUID.fromString("00000000-0000-4000-8000-000000000001"));
         assertTrue(node.send(ANONYMOUS, INTERNAL, broker, produce("dlq")));
         var _ = node.register(2, INCARNATION);
@@ -85,7 +85,7 @@ final class EnforcementTest {
     @Test
     void aBrokerWithAPrincipalOfItsOwnNeedsOnlyClusterAction() {
         String broker = node.register(2, INCARNATION);
-        node.add(acl(Resource.CLUSTER, Resource.CLUSTER_NAME, "User:host-2", "*", Operation.CLUSTER_ACTION, true));
+        node.add(acl(AclResourceType.CLUSTER, AclResourceType.CLUSTER_NAME, "User:host-2", "*", AclOperation.CLUSTER_ACTION, true));
         assertTrue(node.send("User:host-2", INTERNAL, broker, produce("dlq")));
         assertFalse(node.send("User:host-2", INTERNAL, "client", produce("dlq")));
     }
@@ -99,7 +99,7 @@ final class EnforcementTest {
 
     @Test
     void aLegacyClusterEnforcesFromTheMomentItsLevelIsRaised() {
-        GuardedNode legacy = new GuardedNode(Authority.Mode.ENFORCE_UNLESS_LEGACY, null);
+        AuthorizingTestNode legacy = new AuthorizingTestNode(Authorizer.Mode.ENFORCE_UNLESS_LEGACY, null);
         assertTrue(legacy.send(ANNA, produce("orders")));
         legacy.apply(ImageRecords.feature(SecurityLevel.FEATURE, 1));
         assertFalse(legacy.send(ANNA, produce("orders")));
@@ -107,33 +107,33 @@ final class EnforcementTest {
 
     @Test
     void auditOnlyDeniesNothing() {
-        GuardedNode audited = new GuardedNode(Authority.Mode.AUDIT_ONLY, null);
+        AuthorizingTestNode audited = new AuthorizingTestNode(Authorizer.Mode.AUDIT_ONLY, null);
         assertTrue(audited.send(ANNA, produce("orders")));
         assertTrue(audited.send(ANNA, JoinGroupRequest.builder().groupId("g").build()));
         assertEquals(produce("orders"), audited.handled.getFirst());
-        assertTrue(audited.contexts.getFirst().rights().mayRead("orders"));
-        assertEquals(List.of("orders"), audited.contexts.getFirst().rights().describable(List.of("orders")));
+        assertTrue(audited.contexts.getFirst().permissions().mayRead("orders"));
+        assertEquals(List.of("orders"), audited.contexts.getFirst().permissions().describable(List.of("orders")));
         assertEquals(List.of(), audited.outcomes);
     }
 
     @Test
     void addressRangesAllowAndDeny() {
-        node.add(acl(Resource.TOPIC, "orders", ANNA, "10.1.0.0/16", Operation.WRITE, true));
+        node.add(acl(AclResourceType.TOPIC, "orders", ANNA, "10.1.0.0/16", AclOperation.WRITE, true));
         assertFalse(node.send(ANNA, produce("orders")));
-        node.add(acl(Resource.TOPIC, "orders", ANNA, "10.0.0.0/16", Operation.WRITE, true));
-        node.add(acl(Resource.TOPIC, "orders", ANNA, "10.0.0.0/33", Operation.WRITE, false));
+        node.add(acl(AclResourceType.TOPIC, "orders", ANNA, "10.0.0.0/16", AclOperation.WRITE, true));
+        node.add(acl(AclResourceType.TOPIC, "orders", ANNA, "10.0.0.0/33", AclOperation.WRITE, false));
         assertTrue(node.send(ANNA, produce("orders")));
         assertTrue(node.send(
                 ANNA, InitProducerIdRequest.builder().transactionalId(null).build()));
-        node.add(acl(Resource.TOPIC, "orders", ANNA, "10.0.0.0/8", Operation.WRITE, false));
+        node.add(acl(AclResourceType.TOPIC, "orders", ANNA, "10.0.0.0/8", AclOperation.WRITE, false));
         assertFalse(node.send(ANNA, produce("orders")));
         assertFalse(node.send(
                 ANNA, InitProducerIdRequest.builder().transactionalId(null).build()));
     }
 
     @Test
-    void aRightOnOneGroupIsNoneOnTheGroupWithTheEmptyId() {
-        node.add(acl(Resource.GROUP, "g", ANNA, "*", Operation.READ, true));
+    void permissionOnOneGroupDoesNotCoverTheEmptyGroupId() {
+        node.add(acl(AclResourceType.GROUP, "g", ANNA, "*", AclOperation.READ, true));
         assertTrue(node.send(ANNA, OffsetCommitRequest.builder().groupId("g").build()));
         assertFalse(node.send(ANNA, OffsetCommitRequest.builder().groupId("").build()));
     }

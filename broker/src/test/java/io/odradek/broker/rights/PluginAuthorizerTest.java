@@ -1,6 +1,6 @@
 package io.odradek.broker.rights;
 
-import static io.odradek.broker.rights.GuardedNode.produce;
+import static io.odradek.broker.rights.AuthorizingTestNode.produce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.net.TopicRights;
+import io.odradek.broker.net.TopicPermissions;
 import io.odradek.broker.quota.BrokerClientIds;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -87,8 +87,8 @@ final class PluginAuthorizerTest {
     }
 
     private final Plugin plugin = new Plugin();
-    private final GuardedNode node =
-            new GuardedNode(Authority.Mode.ENFORCE, new PluginAuthorizer(plugin, Map.of(), true));
+    private final AuthorizingTestNode node =
+            new AuthorizingTestNode(Authorizer.Mode.ENFORCE, new PluginAuthorizer(plugin, Map.of(), true));
 
     private void decideAll() {
         for (Runnable call = plugin.calls.poll(); call != null; call = plugin.calls.poll()) {
@@ -120,7 +120,7 @@ final class PluginAuthorizerTest {
     }
 
     @Test
-    void anAlternativeRightIsDecidedInASecondCall() {
+    void anAlternativeActionIsDecidedInASecondCall() {
         plugin.allows = action -> action.resourceName() == null;
         assertTrue(isHandled(
                 ANNA, InitProducerIdRequest.builder().transactionalId(null).build()));
@@ -128,7 +128,7 @@ final class PluginAuthorizerTest {
 
     @Test
     void requestsOfAConnectionKeepTheirOrderAlsoAfterAHandlerThrows() {
-        node.work = _ -> {
+        node.behaviour = _ -> {
             throw new IllegalStateException("a bug in a handler, on purpose");
         };
         List<Request> sent =
@@ -148,7 +148,7 @@ final class PluginAuthorizerTest {
         plugin.allows = action -> "mine".equals(action.resourceName());
         var mine = ListGroupsResponse.ListedGroup.builder().groupId("mine").build();
         var other = ListGroupsResponse.ListedGroup.builder().groupId("other").build();
-        node.work = responder -> responder.reply(
+        node.behaviour = responder -> responder.reply(
                 ListGroupsResponse.builder().groups(List.of(mine, other)).build());
         assertTrue(node.send(ANNA, ListGroupsRequest.builder().build()));
         decideAll();
@@ -160,7 +160,7 @@ final class PluginAuthorizerTest {
         String broker = node.register(2, BrokerClientIds.incarnation(new UUID(7, 7)));
         assertTrue(node.send(
                 "User:ANONYMOUS",
-                GuardedNode.INTERNAL,
+                AuthorizingTestNode.INTERNAL,
                 broker,
                 FetchRequest.builder().replicaId(2).build()));
         assertEquals(0, plugin.calls.size());
@@ -185,51 +185,51 @@ final class PluginAuthorizerTest {
         assertFalse(isHandled(ANNA, next));
         assertEquals(ErrorCode.SHARE_SESSION_NOT_FOUND, node.outcomes.getFirst());
         var topic = ShareFetchRequest.FetchTopic.builder()
-                .topicId(GuardedNode.ORDERS)
+                .topicId(AuthorizingTestNode.ORDERS)
                 .build();
         assertTrue(isHandled(
                 ANNA,
                 next.toBuilder().shareSessionEpoch(0).topics(List.of(topic)).build()));
         assertTrue(isHandled(ANNA, next));
-        assertTrue(node.contexts.getLast().rights().mayRead("orders"));
-        assertFalse(node.contexts.getLast().rights().mayRead("dlq"));
-        plugin.allows = action -> action.resourceType() == Resource.GROUP.code();
+        assertTrue(node.contexts.getLast().permissions().mayRead("orders"));
+        assertFalse(node.contexts.getLast().permissions().mayRead("dlq"));
+        plugin.allows = action -> action.resourceType() == AclResourceType.GROUP.code();
         assertTrue(isHandled(ANNA, next));
-        assertFalse(node.contexts.getLast().rights().mayRead("orders"));
+        assertFalse(node.contexts.getLast().permissions().mayRead("orders"));
     }
 
     @Test
     void regexTopicsAreDecidedInTheBackgroundAndRefreshed() {
         assertTrue(isHandled(
                 ANNA, ConsumerGroupHeartbeatRequest.builder().groupId("g").build()));
-        TopicRights rights = node.contexts.getLast().rights();
+        TopicPermissions permissions = node.contexts.getLast().permissions();
         List<String> topics = List.of("dlq", "orders");
         plugin.allows = action -> "orders".equals(action.resourceName());
-        Object undecided = rights.version();
-        assertNull(rights.describable(topics));
+        Object undecided = permissions.version();
+        assertNull(permissions.describable(topics));
         decideAll();
-        Object decided = rights.version();
+        Object decided = permissions.version();
         assertNotSame(undecided, decided);
-        assertEquals(List.of("orders"), rights.describable(topics));
+        assertEquals(List.of("orders"), permissions.describable(topics));
 
         plugin.allows = _ -> true;
         node.shard.advanceMs(30_000);
-        assertSame(decided, rights.version());
+        assertSame(decided, permissions.version());
         decideAll();
-        assertNotSame(decided, rights.version());
-        assertEquals(topics, rights.describable(topics));
+        assertNotSame(decided, permissions.version());
+        assertEquals(topics, permissions.describable(topics));
     }
 
     @Test
     void theCreationOfInternalStreamsTopicsIsDecidedOnDemand() {
         assertTrue(isHandled(
                 ANNA, StreamsGroupHeartbeatRequest.builder().groupId("g").build()));
-        TopicRights rights = node.contexts.getLast().rights();
+        TopicPermissions permissions = node.contexts.getLast().permissions();
         plugin.allows = action -> "g-changelog".equals(action.resourceName());
         List<String> topics = List.of("g-changelog", "other");
         List<String> creatable = new ArrayList<>();
-        rights.decideCreation(
-                topics, () -> topics.stream().filter(rights::mayCreate).forEach(creatable::add));
+        permissions.decideCreation(
+                topics, () -> topics.stream().filter(permissions::mayCreate).forEach(creatable::add));
         decideAll();
         assertEquals(List.of("g-changelog"), creatable);
     }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.odradek.broker.security.SaslMechanism.Conversation;
-import io.odradek.broker.security.SaslMechanism.Turn;
+import io.odradek.broker.security.SaslMechanism.SaslResult;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;
@@ -38,11 +38,11 @@ final class SaslMechanismsTest {
         Map<ScramUser, ScramCredential> users = Map.of(hash.user(ANNA), credential(hash));
         var random = new SplittableRandom(1);
         return new io.odradek.broker.security.ScramMechanism(
-                hash, () -> users, new TokenLogins(null, Map::of, () -> 0, random), random);
+                hash, () -> users, new DelegationTokenCredentials(null, Map::of, () -> 0, random), random);
     }
 
     /** Apache's own client, until it is through or refused. */
-    private static Turn apachesClient(ScramHash hash, String user, String password)
+    private static SaslResult apachesClient(ScramHash hash, String user, String password)
             throws SaslException, NoSuchAlgorithmException {
         var client = new ScramSaslClient(ScramMechanism.forMechanismName(hash.mechanism()), callbacks -> {
             for (Callback callback : callbacks) {
@@ -56,16 +56,16 @@ final class SaslMechanismsTest {
         Conversation server = scram(hash).begin();
         byte[] message = client.evaluateChallenge(new byte[0]);
         while (true) {
-            Turn turn = server.next(ByteString.copyFrom(message));
-            switch (turn) {
-                case Turn.Challenge(ByteString next) -> message = client.evaluateChallenge(next.toByteArray());
-                case Turn.Accepted(ByteString last, String _, long _) -> {
+            SaslResult result = server.next(ByteString.copyFrom(message));
+            switch (result) {
+                case SaslResult.Challenge(ByteString next) -> message = client.evaluateChallenge(next.toByteArray());
+                case SaslResult.Accepted(ByteString last, String _, long _) -> {
                     client.evaluateChallenge(last.toByteArray());
                     assertTrue(client.isComplete(), "it believes that this is the server it knows");
-                    return turn;
+                    return result;
                 }
-                case Turn.Refused _, Turn.Postponed _ -> {
-                    return turn;
+                case SaslResult.Rejected _, SaslResult.Deferred _ -> {
+                    return result;
                 }
             }
         }
@@ -73,37 +73,37 @@ final class SaslMechanismsTest {
 
     @ParameterizedTest
     @EnumSource
-    void apachesClientIsKnownByItsPassword(ScramHash hash) throws Exception {
+    void apachesClientAuthenticatesWithItsPassword(ScramHash hash) throws Exception {
         assertEquals(
                 ANNA,
-                assertInstanceOf(Turn.Accepted.class, apachesClient(hash, ANNA, PASSWORD))
+                assertInstanceOf(SaslResult.Accepted.class, apachesClient(hash, ANNA, PASSWORD))
                         .user());
         assertEquals(
                 "the password of user 'anna,=' is another",
-                assertInstanceOf(Turn.Refused.class, apachesClient(hash, ANNA, "guess"))
-                        .why());
+                assertInstanceOf(SaslResult.Rejected.class, apachesClient(hash, ANNA, "guess"))
+                        .reason());
     }
 
     @Test
-    void whoeverAsksDoesNotLearnWhichUsersThereAre() throws Exception {
+    void clientCannotEnumerateUsers() throws Exception {
         assertEquals(
                 "there is no user 'otto' with a credential for SCRAM-SHA-256",
-                assertInstanceOf(Turn.Refused.class, apachesClient(ScramHash.SHA_256, "otto", PASSWORD))
-                        .why());
+                assertInstanceOf(SaslResult.Rejected.class, apachesClient(ScramHash.SHA_256, "otto", PASSWORD))
+                        .reason());
         SaslMechanism mechanism = scram(ScramHash.SHA_256);
         assertEquals(saltOf(mechanism, "otto"), saltOf(mechanism, "otto"));
     }
 
     private static String saltOf(SaslMechanism mechanism, String user) {
-        Turn turn = mechanism.begin().next(ByteString.copyFromUtf8("n,,n=" + user + ",r=abc"));
+        SaslResult result = mechanism.begin().next(ByteString.copyFromUtf8("n,,n=" + user + ",r=abc"));
         String challenge =
-                assertInstanceOf(Turn.Challenge.class, turn).message().toStringUtf8();
+                assertInstanceOf(SaslResult.Challenge.class, result).message().toStringUtf8();
         return challenge.substring(challenge.indexOf(",s="));
     }
 
     @ParameterizedTest
     @EnumSource
-    void brokersKnowEachOther(ScramHash hash) throws Exception {
+    void brokersAuthenticateEachOther(ScramHash hash) throws Exception {
         SaslLogin login = new ScramLogin(hash, ANNA, PASSWORD, new SplittableRandom(2));
         for (int i = 0; i < 2; i++) {
             Conversation server = scram(hash).begin();
@@ -111,19 +111,19 @@ final class SaslMechanismsTest {
             ByteString proof =
                     client.next(challenge(server.next(client.first()))).orElseThrow();
             ByteString last =
-                    assertInstanceOf(Turn.Accepted.class, server.next(proof)).message();
+                    assertInstanceOf(SaslResult.Accepted.class, server.next(proof)).message();
             assertTrue(client.next(last).isEmpty());
-            assertThrows(SaslLogin.RefusedException.class, () -> client.next(ByteString.copyFromUtf8("v=abcd")));
+            assertThrows(SaslLogin.LoginFailedException.class, () -> client.next(ByteString.copyFromUtf8("v=abcd")));
         }
     }
 
-    private static ByteString challenge(Turn turn) {
-        return assertInstanceOf(Turn.Challenge.class, turn).message();
+    private static ByteString challenge(SaslResult result) {
+        return assertInstanceOf(SaslResult.Challenge.class, result).message();
     }
 
     /** Before 2.6.1 it repeats its own part of the nonce before the whole. */
     @Test
-    void librdkafkaIsKnown() {
+    void librdkafkaAuthenticates() {
         Conversation server = scram(ScramHash.SHA_256).begin();
         String first = "n=anna=2C=3D,r=abc";
         String challenge =
@@ -132,30 +132,30 @@ final class SaslMechanismsTest {
         ByteString key = ScramHash.SHA_256.hmac(ScramHash.SHA_256.saltedPassword(PASSWORD, SALT, 4096), "Client Key");
         ByteString proof = ScramHash.xor(
                 key, ScramHash.SHA_256.hmac(ScramHash.SHA_256.hash(key), first + "," + challenge + "," + last));
-        Turn turn = server.next(
+        SaslResult result = server.next(
                 ByteString.copyFromUtf8(last + ",p=" + io.odradek.broker.security.ScramMechanism.base64(proof)));
-        assertEquals(ANNA, assertInstanceOf(Turn.Accepted.class, turn).user());
+        assertEquals(ANNA, assertInstanceOf(SaslResult.Accepted.class, result).user());
     }
 
     @Test
     void plainComparesPasswords() throws Exception {
         SaslMechanism plain = new PlainMechanism(Map.of("anna", PASSWORD));
-        Turn right = plain.begin()
+        SaslResult right = plain.begin()
                 .next(new PlainLogin("anna", PASSWORD).begin("localhost").first());
-        assertEquals("anna", assertInstanceOf(Turn.Accepted.class, right).user());
+        assertEquals("anna", assertInstanceOf(SaslResult.Accepted.class, right).user());
         for (String wrong :
                 List.of("\0anna\0guess", "\0otto\0" + PASSWORD, "otto\0anna\0" + PASSWORD, "anna", "", "\0\0")) {
-            Turn turn = plain.begin().next(ByteString.copyFromUtf8(wrong));
-            String why = assertInstanceOf(Turn.Refused.class, turn, wrong).why();
-            assertTrue(!why.contains(PASSWORD), why);
+            SaslResult result = plain.begin().next(ByteString.copyFromUtf8(wrong));
+            String reason = assertInstanceOf(SaslResult.Rejected.class, result, wrong).reason();
+            assertTrue(!reason.contains(PASSWORD), reason);
         }
     }
 
     @Test
-    void whatIsNoScramIsRefused() {
+    void malformedScramMessagesAreRejected() {
         for (String first : List.of("", "n,,", "p=tls-unique,,n=anna,r=abc", "n,a=otto,n=anna,r=abc")) {
-            Turn turn = scram(ScramHash.SHA_512).begin().next(ByteString.copyFromUtf8(first));
-            assertInstanceOf(Turn.Refused.class, turn, first);
+            SaslResult result = scram(ScramHash.SHA_512).begin().next(ByteString.copyFromUtf8(first));
+            assertInstanceOf(SaslResult.Rejected.class, result, first);
         }
         for (String last :
                 List.of("", "c=biws,r=abc,p=AA==", "c=biws,r=%s,p=?", "c=eSws,r=%s,p=AA==", "c=biws,r=%s,p=AA==")) {
@@ -163,7 +163,7 @@ final class SaslMechanismsTest {
             String challenge = challenge(server.next(ByteString.copyFromUtf8("n,,n=anna,r=abc")))
                     .toStringUtf8();
             String nonce = challenge.substring(2, challenge.indexOf(','));
-            assertInstanceOf(Turn.Refused.class, server.next(ByteString.copyFromUtf8(last.formatted(nonce))), last);
+            assertInstanceOf(SaslResult.Rejected.class, server.next(ByteString.copyFromUtf8(last.formatted(nonce))), last);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.odradek.broker.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.SaslMechanism.Turn;
+import io.odradek.broker.security.SaslMechanism.SaslResult;
 import io.odradek.broker.support.TokenSigner;
 import java.time.Instant;
 import java.util.Set;
@@ -21,7 +21,7 @@ final class TokenRulesTest {
 
     /** The user, or "-" if the token is refused. */
     private static String user(String keys, String token) throws InterruptedException {
-        IssuerKeys.Source source = new IssuerKeys.Source() {
+        JwksCache.Source source = new JwksCache.Source() {
             @Override
             public String read() {
                 return "{\"keys\":[" + keys + "]}";
@@ -32,18 +32,18 @@ final class TokenRulesTest {
                 return "the test's keys";
             }
         };
-        IssuerKeys known = new IssuerKeys(source, new IssuerKeys.Pace(3_600_000, 1, 10));
-        Thread reader = Thread.ofVirtual().start(known::keepUp);
+        JwksCache known = new JwksCache(source, new JwksCache.RefreshPolicy(3_600_000, 1, 10));
+        Thread reader = Thread.ofVirtual().start(known::refreshForever);
         try {
-            var mechanism = new BearerMechanism(
-                    new BearerRules(Set.of("kafka"), "idp", "sub", 30), known, () -> Instant.ofEpochSecond(1000));
+            var mechanism = new OAuthBearerMechanism(
+                    new JwtValidationRules(Set.of("kafka"), "idp", "sub", 30), known, () -> Instant.ofEpochSecond(1000));
             ByteString message = ByteString.copyFromUtf8("n,,\u0001auth=Bearer " + token + "\u0001\u0001");
-            Turn turn = mechanism.begin().next(message);
-            while (turn instanceof Turn.Postponed) {
+            SaslResult result = mechanism.begin().next(message);
+            while (result instanceof SaslResult.Deferred) {
                 Thread.sleep(1);
-                turn = mechanism.begin().next(message);
+                result = mechanism.begin().next(message);
             }
-            return turn instanceof Turn.Accepted accepted ? accepted.user() : "-";
+            return result instanceof SaslResult.Accepted accepted ? accepted.user() : "-";
         } finally {
             reader.interrupt();
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * have lost it. JUnit finds this by {@code META-INF/services}, for every test of the module.
  */
 public final class LostBuffers implements AfterAllCallback {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final Pattern LIBRARY_FRAME = Pattern.compile("\\s+(io\\.netty|java\\.base|org\\.junit)[./]");
 
@@ -37,20 +37,20 @@ public final class LostBuffers implements AfterAllCallback {
     public void afterAll(ExtensionContext context) {
         // Netty reports the same history only once.
         String onPurpose = "lost on purpose after " + context.getUniqueId();
-        lose(onPurpose);
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        leak(onPurpose);
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         do {
             assertTrue(System.nanoTime() < deadline, "the search for lost buffers finds none");
             System.gc();
             // Netty reports what was collected whenever a buffer is made.
             PooledByteBufAllocator.DEFAULT.buffer(1).release();
         } while (!FOUND.removeIf(where -> where.contains(onPurpose)));
-        List<String> lost = List.copyOf(FOUND);
+        List<String> leaks = List.copyOf(FOUND);
         FOUND.clear();
-        assertEquals(List.of(), lost, "buffers that nobody released");
+        assertEquals(List.of(), leaks, "buffers that nobody released");
     }
 
-    private static void lose(String onPurpose) {
+    private static void leak(String onPurpose) {
         var _ = PooledByteBufAllocator.DEFAULT.buffer(1).touch(onPurpose);
     }
 
@@ -75,11 +75,11 @@ public final class LostBuffers implements AfterAllCallback {
 
         @Override
         protected void reportTracedLeak(String resource, String records) {
-            FOUND.add(resource + ours(records));
+            FOUND.add(resource + withoutLibraryFrames(records));
         }
 
         /** A test runner's last lines show it whole without the frames of libraries. */
-        private static String ours(String records) {
+        private static String withoutLibraryFrames(String records) {
             return records.lines()
                     .filter(line -> !LIBRARY_FRAME.matcher(line).lookingAt())
                     .collect(Collectors.joining("\n"));

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 final class TelemetryTest {
     private static final UUID INSTANCE = new UUID(7, 7);
 
-    private final Subscriptions subscriptions = new Subscriptions();
-    private final ClientReports reports = new ClientReports(100_000);
+    private final ClientMetricsSubscriptions subscriptions = new ClientMetricsSubscriptions();
+    private final ClientTelemetryStore reports = new ClientTelemetryStore(100_000);
     private final TelemetryApis apis = new TelemetryApis(subscriptions, reports, 1_000, new Random(1));
     private final ManualShard shard = new ManualShard();
 
@@ -38,7 +38,7 @@ final class TelemetryTest {
         return new RequestContext((short) 0, clientId, "10.0.0.1", "User:anna", "OUT", shard);
     }
 
-    private GetTelemetrySubscriptionsResponse ask(String clientId) {
+    private GetTelemetrySubscriptionsResponse subscribe(String clientId) {
         return apis.subscribe(context(clientId), new GetTelemetrySubscriptionsRequest(INSTANCE));
     }
 
@@ -75,24 +75,24 @@ final class TelemetryTest {
     }
 
     @Test
-    void aClientIsAskedForAllThatItsSubscriptionsWantAtTheShortestInterval() {
-        assertFalse(apis.handlers().getFirst().isOffered());
+    void matchingSubscriptionsAreMergedWithTheShortestInterval() {
+        assertFalse(apis.handlers().getFirst().isAdvertised());
         subscriptions.set("looms", Map.of("metrics", "wool", "interval.ms", "1000", "match", "client_id=lo+m"));
         subscriptions.set("all", Map.of("metrics", "silk", "interval.ms", "5000"));
         subscriptions.set("no RE2", Map.of("metrics", "*", "match", "client_id=(?=l).*"));
-        assertTrue(apis.handlers().getFirst().isOffered());
-        assertEquals(List.of("silk", "wool"), ask("loom").requestedMetrics());
-        assertEquals(1_000, ask("loom").pushIntervalMs());
-        assertEquals(List.of("silk"), ask("looms").requestedMetrics());
+        assertTrue(apis.handlers().getFirst().isAdvertised());
+        assertEquals(List.of("silk", "wool"), subscribe("loom").requestedMetrics());
+        assertEquals(1_000, subscribe("loom").pushIntervalMs());
+        assertEquals(List.of("silk"), subscribe("looms").requestedMetrics());
         subscriptions.set("all", Map.of());
-        assertEquals(List.of(), ask("looms").requestedMetrics());
+        assertEquals(List.of(), subscribe("looms").requestedMetrics());
     }
 
     @Test
-    void onlyWhatWasAskedForIsKeptAndOnlyForAWhile() {
-        int outdated = ask("loom").subscriptionId();
+    void onlyRequestedMetricsAreStoredAndTheyExpire() {
+        int outdated = subscribe("loom").subscriptionId();
         subscriptions.set("looms", Map.of("metrics", "wool", "interval.ms", "1000"));
-        int id = ask("loom").subscriptionId();
+        int id = subscribe("loom").subscriptionId();
         assertEquals(ErrorCode.UNKNOWN_SUBSCRIPTION_ID, push(outdated, 0, metrics(1)));
         assertEquals(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, push(id, 1, metrics(1)));
         assertEquals(ErrorCode.TELEMETRY_TOO_LARGE, push(id, 0, metrics(100)));
@@ -101,19 +101,19 @@ final class TelemetryTest {
         assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED, push(id, 0, metrics(1)));
         assertEquals(
                 Map.of(
-                        new ClientReports.Client("User:anna", "loom", INSTANCE),
-                        List.of(new Point("wool.spun", true, Map.of("node.id", "3"), 12))),
+                        new ClientTelemetryStore.Client("User:anna", "loom", INSTANCE),
+                        List.of(new ClientDataPoint("wool.spun", true, Map.of("node.id", "3"), 12))),
                 reports.current(shard.nanoTime()));
         assertEquals(Map.of(), reports.current(shard.nanoTime() + TimeUnit.SECONDS.toNanos(61)));
     }
 
     @Test
     void pointsAndClientsAreBounded() throws IOException {
-        List<Point> read = OtlpReader.read(metrics(5_000));
+        List<ClientDataPoint> read = OtlpReader.read(metrics(5_000));
         assertEquals(OtlpReader.POINTS_MAX, read.size());
-        assertEquals(new Point("silk", false, Map.of(), 0.5), read.getLast());
+        assertEquals(new ClientDataPoint("silk", false, Map.of(), 0.5), read.getLast());
         for (int i = 0; i < 1_000; i++) {
-            reports.put(new ClientReports.Client("User:anna", "loom-" + i, INSTANCE), List.of(), 1_000, 0);
+            reports.put(new ClientTelemetryStore.Client("User:anna", "loom-" + i, INSTANCE), List.of(), 1_000, 0);
         }
         assertEquals(100, reports.current(0).size());
         assertEquals("loom-900", reports.current(0).keySet().iterator().next().clientId());
@@ -134,13 +134,13 @@ final class TelemetryTest {
                 "le",
                 "client_id",
                 "ü\"\n} 1");
-        List<Point> points = new ArrayList<>(List.of(new Point("org.apache.kafka.wool.total", true, Map.of(), 12)));
+        List<ClientDataPoint> points = new ArrayList<>(List.of(new ClientDataPoint("org.apache.kafka.wool.total", true, Map.of(), 12)));
         for (String name : odd) {
             for (String label : odd) {
-                points.add(new Point(name, points.size() % 5 < 2, Map.of(label, name), points.size() % 3 - 1));
+                points.add(new ClientDataPoint(name, points.size() % 5 < 2, Map.of(label, name), points.size() % 3 - 1));
             }
         }
-        reports.put(new ClientReports.Client("User:anna", "loom", INSTANCE), points, 1_000, System.nanoTime());
+        reports.put(new ClientTelemetryStore.Client("User:anna", "loom", INSTANCE), points, 1_000, System.nanoTime());
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.getPrometheusRegistry().register(new ClientMetrics(reports));
         List<String> series =

@@ -22,8 +22,8 @@ public record AccessImage(
     public static final AccessImage EMPTY =
             new AccessImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
-    AccessImage with(PMap<String, DelegationToken> others) {
-        return new AccessImage(quotas, credentials, acls, others);
+    AccessImage with(PMap<String, DelegationToken> newTokens) {
+        return new AccessImage(quotas, credentials, acls, newTokens);
     }
 
     /** Stands for the default of a type, as no name of a user, client or address is empty. */

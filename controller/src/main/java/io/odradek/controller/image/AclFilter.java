@@ -42,19 +42,19 @@ public record AclFilter(
     }
 
     public boolean matches(Acl acl) {
-        return is(resourceType, acl.resourceType())
-                && is(operation, acl.operation())
-                && is(permission, acl.permission())
+        return matchesCode(resourceType, acl.resourceType())
+                && matchesCode(operation, acl.operation())
+                && matchesCode(permission, acl.permission())
                 && (principal == null || principal.equals(acl.principal()))
                 && (host == null || host.equals(acl.host()))
-                && concerns(acl);
+                && matchesResource(acl);
     }
 
-    private static boolean is(int asked, int code) {
-        return asked == ANY || asked == code;
+    private static boolean matchesCode(int filterCode, int code) {
+        return filterCode == ANY || filterCode == code;
     }
 
-    private boolean concerns(Acl acl) {
+    private boolean matchesResource(Acl acl) {
         String name = resourceName;
         if (patternType != ANY && patternType != MATCH && patternType != acl.patternType()) {
             return false;

@@ -9,7 +9,7 @@ import java.util.UUID;
  * A registered broker; {@code rack} is empty when it has none.
  *
  * @param logDirs those of its directories that work
- * @param served as of which metadata offset each directory has last served, as it told; also of
+ * @param servedOffsets as of which metadata offset each directory has last served, as it told; also of
  *     those that are away now and may come back with replicas
  */
 public record BrokerImage(
@@ -21,10 +21,10 @@ public record BrokerImage(
         boolean fenced,
         boolean inControlledShutdown,
         List<UUID> logDirs,
-        Map<UUID, Long> served) {
+        Map<UUID, Long> servedOffsets) {
 
     public BrokerImage {
-        served = Map.copyOf(served);
+        servedOffsets = Map.copyOf(servedOffsets);
     }
 
     /** A broker whose directories have told nothing yet. */
@@ -44,7 +44,7 @@ public record BrokerImage(
     public record Endpoint(String listener, String host, int port, String securityProtocol) {}
 
     /** Whether it is the same for whoever talks to it, whatever its directories remember. */
-    public boolean isAs(BrokerImage other) {
+    public boolean equalsIgnoringServedOffsets(BrokerImage other) {
         return epoch == other.epoch
                 && endpoints.equals(other.endpoints)
                 && rack.equals(other.rack)

@@ -38,14 +38,14 @@ public record ConfigResource(Type type, String name) {
      * type's code and a slash before its name. Nodes of the first release stop at a type they do
      * not know, and pass over a broker that does not exist.
      */
-    private static final Pattern OF_LATER_TYPE = Pattern.compile("(?s)(\\d{1,9})/(.*)");
+    private static final Pattern ENCODED_TYPE_AND_NAME = Pattern.compile("(?s)(\\d{1,9})/(.*)");
 
     /** Whose config it is; empty for types this version has no configs for. */
     public static Optional<ConfigResource> of(ConfigRecord record) {
         String name = record.getResourceName();
-        Matcher later = OF_LATER_TYPE.matcher(name);
-        return record.getResourceType() == Type.BROKER.code && later.matches()
-                ? Type.ofCode(Integer.parseInt(later.group(1))).map(type -> new ConfigResource(type, later.group(2)))
+        Matcher encoded = ENCODED_TYPE_AND_NAME.matcher(name);
+        return record.getResourceType() == Type.BROKER.code && encoded.matches()
+                ? Type.ofCode(Integer.parseInt(encoded.group(1))).map(type -> new ConfigResource(type, encoded.group(2)))
                 : Type.ofCode(record.getResourceType()).map(type -> new ConfigResource(type, name));
     }
 

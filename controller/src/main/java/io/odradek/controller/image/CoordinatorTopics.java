@@ -13,7 +13,7 @@ public final class CoordinatorTopics {
 
     private CoordinatorTopics() {}
 
-    public static boolean has(String topic) {
+    public static boolean contains(String topic) {
         return NAMES.contains(topic);
     }
 
@@ -27,7 +27,7 @@ public final class CoordinatorTopics {
     }
 
     /** That partition; empty while the topic is not there. */
-    public static Optional<PartitionImage> home(ClusterImage image, String topic, String id) {
+    public static Optional<PartitionImage> partitionFor(ClusterImage image, String topic, String id) {
         return image.topic(topic).map(TopicImage::partitions).map(all -> all.get(partitionOf(id, all.size())));
     }
 }

@@ -19,17 +19,17 @@ public record DelegationToken(
         return Math.min(maxMs, expiryMs) < nowMs;
     }
 
-    /** Whether {@code somebody} may say when it expires. */
-    public boolean isRenewableBy(Principal somebody) {
-        return somebody.equals(owner) || renewers.contains(somebody);
+    /** Whether {@code principal} may say when it expires. */
+    public boolean isRenewableBy(Principal principal) {
+        return principal.equals(owner) || renewers.contains(principal);
     }
 
-    /** Whether it is one of those that {@code somebody} may always see. */
-    public boolean concerns(Principal somebody) {
-        return isRenewableBy(somebody) || somebody.equals(requester);
+    /** Whether it is one of those that {@code principal} may always see. */
+    public boolean isVisibleTo(Principal principal) {
+        return isRenewableBy(principal) || principal.equals(requester);
     }
 
-    public DelegationToken expiring(long atMs) {
+    public DelegationToken withExpiry(long atMs) {
         return new DelegationToken(owner, requester, renewers, issuedMs, maxMs, atMs);
     }
 }

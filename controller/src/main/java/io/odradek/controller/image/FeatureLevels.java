@@ -24,11 +24,11 @@ public final class FeatureLevels {
             // Odradek's own: see SecurityLevel.
             "security.version", new Range(0, SecurityLevel.STRICT)));
 
-    public static boolean refusesConsumerGroups(ClusterImage image) {
+    public static boolean consumerGroupsDisabled(ClusterImage image) {
         return isKnownToBeOff(image, "group.version");
     }
 
-    public static boolean refusesShareGroups(ClusterImage image) {
+    public static boolean shareGroupsDisabled(ClusterImage image) {
         return isKnownToBeOff(image, "share.version");
     }
 
@@ -36,7 +36,7 @@ public final class FeatureLevels {
         return image.features().getOrDefault("share.version", 0) >= 2;
     }
 
-    public static boolean refusesStreamsGroups(ClusterImage image) {
+    public static boolean streamsGroupsDisabled(ClusterImage image) {
         return isKnownToBeOff(image, "streams.version");
     }
 

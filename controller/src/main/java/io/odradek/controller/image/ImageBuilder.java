@@ -28,13 +28,13 @@ import org.pcollections.TreePVector;
  */
 public final class ImageBuilder {
     private final ClusterImage before;
-    private final ChangeSet changes = new ChangeSet();
+    private final ImageChangeTracker changes = new ImageChangeTracker();
     private String clusterId;
     private PMap<Integer, BrokerImage> brokers;
     private PMap<UUID, TopicImage> topics;
 
     /** Topics with changed partitions, not yet in {@link #topics}: a batch often changes many. */
-    private final Map<UUID, TopicImage> open = new HashMap<>();
+    private final Map<UUID, TopicImage> modifiedTopics = new HashMap<>();
 
     private PMap<String, UUID> topicIds;
     private PMap<ConfigResource, PMap<String, String>> configs;
@@ -55,7 +55,7 @@ public final class ImageBuilder {
     }
 
     /** False for what a newer version wrote. */
-    public static boolean knows(MetadataRecord record) {
+    public static boolean isKnownRecord(MetadataRecord record) {
         return switch (record.getRecordCase()) {
             case RECORD_NOT_SET -> false;
             case CONFIG -> ConfigResource.of(record.getConfig()).isPresent();
@@ -85,10 +85,10 @@ public final class ImageBuilder {
                 TopicImage topic = existing(fromProto(change.getTopicId()));
                 if (change.getPartition() < 0
                         || change.getPartition() >= topic.partitions().size()) {
-                    throw misfit("a change to partition " + change.getPartition(), topic.name());
+                    throw inconsistentRecord("a change to partition " + change.getPartition(), topic.name());
                 }
                 PartitionImage old = topic.partitions().get(change.getPartition());
-                put(topic, Partitions.change(old, change));
+                put(topic, PartitionRecordReplay.change(old, change));
             }
             case CONFIG -> {
                 if (TokenRecords.isToken(record.getConfig())) {
@@ -114,8 +114,8 @@ public final class ImageBuilder {
         return this;
     }
 
-    private void access(AccessImage now) {
-        access = now;
+    private void access(AccessImage newAccess) {
+        access = newAccess;
         changes.access();
     }
 
@@ -141,14 +141,14 @@ public final class ImageBuilder {
                         record.getFenced(),
                         record.getInControlledShutdown(),
                         fromProto(record.getLogDirsList()),
-                        Served.fromProto(record.getServedList())));
+                        ServedOffsetCodec.fromProto(record.getServedList())));
         changes.broker(record.getBrokerId());
     }
 
     private void change(BrokerChangeRecord record) {
         @Nullable BrokerImage old = brokers.get(record.getBrokerId());
         if (old == null || old.epoch() != record.getBrokerEpoch()) {
-            throw misfit("a change to epoch " + record.getBrokerEpoch(), "broker " + record.getBrokerId());
+            throw inconsistentRecord("a change to epoch " + record.getBrokerEpoch(), "broker " + record.getBrokerId());
         }
         List<UUID> logDirs = record.hasLogDirs() ? fromProto(record.getLogDirs().getValuesList()) : old.logDirs();
         brokers = brokers.plus(
@@ -165,8 +165,8 @@ public final class ImageBuilder {
                                 : old.inControlledShutdown(),
                         logDirs,
                         record.hasServedOffset()
-                                ? Served.later(old.served(), logDirs, record.getServedOffset())
-                                : old.served()));
+                                ? ServedOffsetCodec.advance(old.servedOffsets(), logDirs, record.getServedOffset())
+                                : old.servedOffsets()));
         changes.broker(old.id());
     }
 
@@ -178,7 +178,7 @@ public final class ImageBuilder {
     private void topic(TopicRecord record) {
         UUID id = fromProto(record.getTopicId());
         if (topicIds.containsKey(record.getName()) || topics.containsKey(id)) {
-            throw misfit("a second creation", record.getName());
+            throw inconsistentRecord("a second creation", record.getName());
         }
         topics = topics.plus(id, new TopicImage(id, record.getName(), TreePVector.empty()));
         topicIds = topicIds.plus(record.getName(), id);
@@ -187,7 +187,7 @@ public final class ImageBuilder {
 
     private void removeTopic(UUID id) {
         TopicImage topic = existing(id);
-        open.remove(id);
+        modifiedTopics.remove(id);
         topics = topics.minus(id);
         topicIds = topicIds.minus(topic.name());
         changes.topic(id);
@@ -199,17 +199,17 @@ public final class ImageBuilder {
     }
 
     private void partition(PartitionRecord record) {
-        put(existing(fromProto(record.getTopicId())), Partitions.of(record));
+        put(existing(fromProto(record.getTopicId())), PartitionRecordReplay.of(record));
     }
 
     private void put(TopicImage topic, PartitionImage partition) {
         int index = partition.partition();
         PVector<PartitionImage> partitions = topic.partitions();
         if (index < 0 || index > partitions.size()) {
-            throw misfit("partition " + index + " after " + partitions.size(), topic.name());
+            throw inconsistentRecord("partition " + index + " after " + partitions.size(), topic.name());
         }
         partitions = index == partitions.size() ? partitions.plus(partition) : partitions.with(index, partition);
-        open.put(topic.id(), new TopicImage(topic.id(), topic.name(), partitions));
+        modifiedTopics.put(topic.id(), new TopicImage(topic.id(), topic.name(), partitions));
         changes.partition(topic.id(), index);
     }
 
@@ -222,25 +222,25 @@ public final class ImageBuilder {
     }
 
     private TopicImage existing(UUID id) {
-        @Nullable TopicImage topic = open.get(id);
+        @Nullable TopicImage topic = modifiedTopics.get(id);
         if (topic == null) {
             topic = topics.get(id);
         }
         if (topic == null) {
-            throw misfit("a change", "topic id " + Uuids.toString(id));
+            throw inconsistentRecord("a change", "topic id " + Uuids.toString(id));
         }
         return topic;
     }
 
-    private static IllegalStateException misfit(String what, String where) {
+    private static IllegalStateException inconsistentRecord(String what, String where) {
         return new IllegalStateException(
                 "the metadata log holds " + what + " of " + where + ", which the log before it rules out");
     }
 
     /** The image as of the batch at {@code offset}, written in {@code epoch}. */
     public ClusterImage build(long offset, int epoch) {
-        topics = topics.plusAll(open);
-        open.clear();
+        topics = topics.plusAll(modifiedTopics);
+        modifiedTopics.clear();
         return new ClusterImage(
                 offset, epoch, clusterId, brokers, topics, topicIds, configs, features, nextProducerId, access);
     }

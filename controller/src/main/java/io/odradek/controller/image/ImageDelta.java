@@ -55,7 +55,7 @@ public record ImageDelta(
      * Costs in proportion to the larger image, for unequal parts only.
      */
     public static ImageDelta between(ClusterImage before, ClusterImage after) {
-        ChangeSet changes = new ChangeSet();
+        ImageChangeTracker changes = new ImageChangeTracker();
         changes.compare(before, after);
         return changes.delta(before, after);
     }

@@ -69,7 +69,7 @@ public final class ImageRecords {
                 .setFenced(broker.fenced())
                 .setInControlledShutdown(broker.inControlledShutdown())
                 .addAllLogDirs(toProto(broker.logDirs()))
-                .addAllServed(Served.toProto(broker.served()));
+                .addAllServed(ServedOffsetCodec.toProto(broker.servedOffsets()));
         for (BrokerImage.Endpoint endpoint : broker.endpoints()) {
             record.addEndpoints(Endpoint.newBuilder()
                     .setListener(endpoint.listener())

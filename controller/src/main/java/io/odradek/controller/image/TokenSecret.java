@@ -33,10 +33,10 @@ public final class TokenSecret {
 
     /** Which of {@code ids} {@code hmac} belongs to. Takes about a microsecond for each. */
     public Optional<String> find(ByteString hmac, Collection<String> ids) {
-        byte[] shown = hmac.toByteArray();
+        byte[] presented = hmac.toByteArray();
         Mac mac = mac();
         return ids.stream()
-                .filter(id -> MessageDigest.isEqual(shown, hmac(mac, id)))
+                .filter(id -> MessageDigest.isEqual(presented, hmac(mac, id)))
                 .findFirst();
     }
 

@@ -8,12 +8,12 @@ import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.runtime.Pending.Waiter;
+import io.odradek.controller.runtime.PendingBatches.Waiter;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.Decision;
-import io.odradek.controller.state.Invariants;
+import io.odradek.controller.state.MetadataInvariants;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftConfig;
@@ -46,17 +46,17 @@ public final class ControllerLoop implements StateMachine {
     /** Memory for changes that readers who lag a little, or reconnect, need. */
     private static final int RECENT_BYTES = 32 << 20;
 
-    private static final long BOOTSTRAP_AGAIN_NANOS = 100_000_000;
+    private static final long BOOTSTRAP_RETRY_NANOS = 100_000_000;
 
     private final Shard shard;
     private final ControllerSettings settings;
     private final RandomGenerator random;
-    private final Feed feed;
-    private final Pending pending = new Pending();
+    private final MetadataPublisher publisher;
+    private final PendingBatches pendingBatches = new PendingBatches();
     private final HistoryGuard history = new HistoryGuard();
     private final SecurityLevelTracker securityLevel = new SecurityLevelTracker();
-    private final OnceOnly once;
-    private final KnownToAll known;
+    private final RequestDeduplicator deduplicator;
+    private final MetadataPropagationBarrier propagationBarrier;
     private final List<LeadershipListener> listeners = new ArrayList<>();
     private @Nullable Raft raft;
     private ForwardChecks checks = ForwardChecks.NONE;
@@ -75,9 +75,9 @@ public final class ControllerLoop implements StateMachine {
 
     /** Hears, on the shard, when this node begins and ceases to be the active controller. */
     public interface LeadershipListener {
-        void gained(int term);
+        void onLeadershipGained(int term);
 
-        void lost(int term);
+        void onLeadershipLost(int term);
     }
 
     public ControllerLoop(Shard shard, ControllerSettings settings, RandomGenerator random) {
@@ -85,10 +85,10 @@ public final class ControllerLoop implements StateMachine {
     }
 
     ControllerLoop(Shard shard, ControllerSettings settings, RandomGenerator random, int recentBytes) {
-        this.feed = new Feed(recentBytes);
+        this.publisher = new MetadataPublisher(recentBytes);
         this.shard = shard;
-        this.once = new OnceOnly(shard);
-        this.known = new KnownToAll(shard, offset -> state == null || state.allKnow(offset));
+        this.deduplicator = new RequestDeduplicator(shard);
+        this.propagationBarrier = new MetadataPropagationBarrier(shard, offset -> state == null || state.allBrokersReached(offset));
         this.settings = settings;
         this.random = random;
     }
@@ -99,8 +99,8 @@ public final class ControllerLoop implements StateMachine {
     }
 
     /** Call before the control service is created. */
-    public void checkForwardedRequests(ForwardChecks with) {
-        checks = with;
+    public void checkForwardedRequests(ForwardChecks newChecks) {
+        checks = newChecks;
     }
 
     public ForwardChecks forwardChecks() {
@@ -149,10 +149,10 @@ public final class ControllerLoop implements StateMachine {
      * Who led before and has not answered this leader yet: it fell silent to its whole quorum. -1
      * if there is none.
      */
-    int silentFormerLeader() {
-        boolean answered =
+    int unresponsiveFormerLeader() {
+        boolean responded =
                 raft().status().replicas().stream().anyMatch(r -> r.id() == formerLeaderId && r.lastFetchMs() >= 0);
-        return answered ? -1 : formerLeaderId;
+        return responded ? -1 : formerLeaderId;
     }
 
     /** The state of this term; null when standing by. */
@@ -176,17 +176,17 @@ public final class ControllerLoop implements StateMachine {
             return List.of();
         }
         long wallMs = shard.wallClockMs();
-        return current.sessions().readers(nowMs()).stream()
+        return current.sessions().brokerProgress(nowMs()).stream()
                 .map(r -> {
-                    long heardMs = wallMs - r.silentMs();
+                    long lastHeartbeatMs = wallMs - r.sinceHeartbeatMs();
                     boolean caughtUp = r.metadataOffset() >= committed.offset();
                     return new RaftStatus.Replica(
                             r.brokerId(),
                             directory(r.brokerId()),
                             false,
                             r.metadataOffset(),
-                            heardMs,
-                            caughtUp ? heardMs : -1);
+                            lastHeartbeatMs,
+                            caughtUp ? lastHeartbeatMs : -1);
                 })
                 .toList();
     }
@@ -202,20 +202,20 @@ public final class ControllerLoop implements StateMachine {
     // Commands.
 
     /**
-     * Decides {@code command} now; {@code answer} runs on the shard once the outcome is certain.
+     * Decides {@code command} now; {@code callback} runs on the shard once the outcome is certain.
      */
-    public <R> void submit(Command<R> command, Consumer<Answer<R>> answer) {
-        admit(command, _ -> List.of(), answer);
+    public <R> void submit(Command<R> command, Consumer<CommandResult<R>> callback) {
+        admit(command, _ -> List.of(), callback);
     }
 
     /** Nothing is decided on a part of what was imported. */
-    private <R> void admit(Command<R> command, Function<R, List<Answered>> answered, Consumer<Answer<R>> answer) {
+    private <R> void admit(Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
         if (state != null
                 && !settings.imported().isEmpty()
                 && state.image().clusterId().isEmpty()) {
-            answer.accept(new Answer.Busy<>());
+            callback.accept(new CommandResult.Busy<>());
         } else {
-            submit(command, answered, answer);
+            submit(command, responsesToPersist, callback);
         }
     }
 
@@ -223,102 +223,102 @@ public final class ControllerLoop implements StateMachine {
      * {@link #submit} for what its sender may ask again: decided once, and answered alike each
      * time, by the next leader, too.
      *
-     * @param kept what of the reply it takes for that
-     * @param again hears, in place of {@code answer}, what was kept, if this is not the first time
+     * @param toCachedResponse what of the reply it takes for that
+     * @param duplicateCallback hears, in place of {@code callback}, what was kept, if this is not the first time
      */
-    public <R> void submitOnce(
-            Asked asked,
+    public <R> void submitIdempotent(
+            RequestAttempt attempt,
             Command<R> command,
-            Function<R, ByteString> kept,
-            Consumer<Answer<R>> answer,
-            Consumer<Answer<ByteString>> again) {
-        if (state != null && !once.isFirst(asked, again)) {
+            Function<R, ByteString> toCachedResponse,
+            Consumer<CommandResult<R>> callback,
+            Consumer<CommandResult<ByteString>> duplicateCallback) {
+        if (state != null && !deduplicator.isFirstAttempt(attempt, duplicateCallback)) {
             return;
         }
         admit(
                 command,
                 reply -> List.of(Answered.newBuilder()
-                        .setRequestId(Uuids.toProto(asked.id()))
-                        .setAnswer(kept.apply(reply))
+                        .setRequestId(Uuids.toProto(attempt.id()))
+                        .setAnswer(toCachedResponse.apply(reply))
                         .build()),
                 outcome -> {
                     // First, for an answer that cannot be given must not hold up who asks again.
-                    once.ended(asked.id(), outcome.map(kept));
-                    answer.accept(outcome);
+                    deduplicator.complete(attempt.id(), outcome.map(toCachedResponse));
+                    callback.accept(outcome);
                 });
     }
 
     /** For what is asked again, and no command. */
-    public OnceOnly once() {
-        return once;
+    public RequestDeduplicator deduplicator() {
+        return deduplicator;
     }
 
     /**
-     * @param answered what the log is to keep of the reply, beside the change
+     * @param responsesToPersist what the log is to keep of the reply, beside the change
      */
-    private <R> void submit(Command<R> command, Function<R, List<Answered>> answered, Consumer<Answer<R>> answer) {
+    private <R> void submit(Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
         @Nullable ControllerState current = state;
         if (current == null) {
-            answer.accept(new Answer.NotLeader<>(leaderId, leaderTerm));
+            callback.accept(new CommandResult.NotLeader<>(leaderId, leaderTerm));
             return;
         }
         Decision<R> decision;
         ImageDelta delta;
-        List<Answered> kept;
+        List<Answered> cachedResponses;
         try {
             decision = command.decide(current, nowMs(), lastIndex + 1);
             delta = current.preview(decision, lastIndex + 1, term);
             // Of several batches the last has it; whoever finds the others alone begins again.
-            kept = decision.records().isEmpty() || ControllerState.rest(decision) != null
+            cachedResponses = decision.records().isEmpty() || ControllerState.continuation(decision) != null
                     ? List.of()
-                    : answered.apply(decision.reply());
+                    : responsesToPersist.apply(decision.reply());
         } catch (RuntimeException e) {
             // Nothing was changed, so the command alone is refused.
             LOG.error("A controller command failed; nothing was changed", e);
-            answer.accept(new Answer.Failed<>(String.valueOf(e.getMessage())));
+            callback.accept(new CommandResult.Failed<>(String.valueOf(e.getMessage())));
             return;
         }
-        @Nullable Command<R> rest = ControllerState.rest(decision);
-        if (decision.records().isEmpty() && rest != null) {
+        @Nullable Command<R> continuation = ControllerState.continuation(decision);
+        if (decision.records().isEmpty() && continuation != null) {
             current.accept(decision);
-            submit(rest, answered, answer);
+            submit(continuation, responsesToPersist, callback);
             return;
         }
-        Waiter waiter = rest != null
-                ? Waiter.NOBODY
+        Waiter waiter = continuation != null
+                ? Waiter.NONE
                 : new Waiter(
-                        () -> answer.accept(new Answer.Done<>(decision.reply())),
-                        leader -> answer.accept(new Answer.NotLeader<>(leader, leaderTerm)));
+                        () -> callback.accept(new CommandResult.Done<>(decision.reply())),
+                        leader -> callback.accept(new CommandResult.NotLeader<>(leader, leaderTerm)));
         if (decision.records().isEmpty()) {
             current.accept(decision);
             // The reply may tell of something decided but not yet committed.
-            if (!pending.joinLast(waiter)) {
-                waiter.committed().run();
+            if (!pendingBatches.joinLast(waiter)) {
+                waiter.onCommit().run();
             }
             return;
         }
-        if (propose(current, decision, delta, kept, waiter, answer) && rest != null) {
+        if (propose(current, decision, delta, cachedResponses, waiter, callback) && continuation != null) {
             // At once, so that nothing comes between the batches of one command.
-            submit(rest, answered, answer);
+            submit(continuation, responsesToPersist, callback);
         }
     }
 
-    /** Whether the log has taken it; otherwise {@code answer} was told why. */
+    /** Whether the log has taken it; otherwise {@code callback} was told why. */
     private <R> boolean propose(
             ControllerState current,
             Decision<R> decision,
             ImageDelta delta,
-            List<Answered> kept,
+            List<Answered> cachedResponses,
             Waiter waiter,
-            Consumer<Answer<R>> answer) {
+            Consumer<CommandResult<R>> callback) {
         MetadataBatch content = MetadataBatch.newBuilder()
                 .addAllRecords(decision.records())
                 .setTimestampMs(shard.wallClockMs())
-                .addAllAnswered(kept)
+                .addAllAnswered(cachedResponses)
                 .build();
         byte[] batch = content.toByteArray();
         if (batch.length > RaftConfig.ENTRY_BYTES_MAX) {
-            answer.accept(new Answer.Failed<>(
+            callback.accept(new CommandResult.Failed<>(
                     "The change takes %d bytes of metadata, more than the %d of one batch; ask for less at once."
                             .formatted(batch.length, RaftConfig.ENTRY_BYTES_MAX)));
             return false;
@@ -328,54 +328,54 @@ public final class ControllerLoop implements StateMachine {
                 ImageDelta exact = index == delta.after().offset() ? delta : current.preview(decision, index, term);
                 current.accept(decision, exact);
                 lastIndex = index;
-                pending.add(index, content, exact.after(), waiter);
+                pendingBatches.add(index, content, exact.after(), waiter);
                 return true;
             }
-            case Raft.Proposal.Busy() -> answer.accept(new Answer.Busy<>());
+            case Raft.Proposal.Busy() -> callback.accept(new CommandResult.Busy<>());
             case Raft.Proposal.NotLeader(int leader, int leadersTerm) ->
-                answer.accept(new Answer.NotLeader<>(leader, leadersTerm));
+                callback.accept(new CommandResult.NotLeader<>(leader, leadersTerm));
         }
         return false;
     }
 
     /**
-     * Runs {@code answer}, which tells a client what came of its change, once every broker in service
+     * Runs {@code callback}, which tells a client what came of its change, once every broker in service
      * knows of it, or has had time enough. It may run while another broker's heartbeat is taken.
      */
-    public void whenKnown(Runnable answer) {
-        known.then(() -> quietly(answer));
+    public void whenPropagated(Runnable callback) {
+        propagationBarrier.whenPropagated(() -> runSafely(callback));
     }
 
     /** A broker has said how far it has replayed metadata. */
-    public void brokerHeard() {
-        known.look();
+    public void onBrokerHeartbeat() {
+        propagationBarrier.checkAndRelease();
     }
 
     // The metadata stream.
 
     /** False when there are too many subscribers. */
-    public boolean subscribe(Subscriber subscriber, long afterOffset) {
+    public boolean subscribe(MetadataSubscriber subscriber, long afterOffset) {
         if (state == null) {
             subscriber.notLeader(leaderId, leaderTerm);
             return true;
         }
-        return feed.add(subscriber, afterOffset);
+        return publisher.add(subscriber, afterOffset);
     }
 
-    public void unsubscribe(Subscriber subscriber) {
-        feed.remove(subscriber);
+    public void unsubscribe(MetadataSubscriber subscriber) {
+        publisher.remove(subscriber);
     }
 
     /** {@code subscriber} is ready for more. */
-    public void pump(Subscriber subscriber) {
-        feed.pump(subscriber);
+    public void pump(MetadataSubscriber subscriber) {
+        publisher.pump(subscriber);
     }
 
     // The replicated log.
 
     @Override
     public void apply(long index, int entryTerm, byte[] command) {
-        Pending.@Nullable Batch own = pending.committed(index);
+        PendingBatches.@Nullable Batch own = pendingBatches.committed(index);
         MetadataBatch batch = own == null ? parse(index, command) : own.content();
         if (own != null) {
             // Replayed already, when it was accepted: the very same records on the same image.
@@ -383,23 +383,23 @@ public final class ControllerLoop implements StateMachine {
         } else {
             ImageBuilder builder = new ImageBuilder(committed).replay(batch.getRecordsList());
             ClusterImage next = builder.build(index, entryTerm);
-            Invariants.check(builder.delta(next));
+            MetadataInvariants.check(builder.delta(next));
             committed = next;
         }
         history.applied(committed);
         securityLevel.applied(committed);
-        once.committed(batch.getAnsweredList());
+        deduplicator.committed(batch.getAnsweredList());
         if (batch.getAnsweredCount() > 0) {
-            known.awaits(index);
+            propagationBarrier.awaitOffset(index);
         }
-        feed.committed(committed, batch);
+        publisher.committed(committed, batch);
         if (own != null) {
-            own.waiters().forEach(w -> quietly(w.committed()));
+            own.waiters().forEach(w -> runSafely(w.onCommit()));
         }
     }
 
     /** A caller that cannot be answered must not hurt the log. */
-    private static void quietly(Runnable reply) {
+    private static void runSafely(Runnable reply) {
         try {
             reply.run();
         } catch (RuntimeException e) {
@@ -425,18 +425,18 @@ public final class ControllerLoop implements StateMachine {
         lastIndex = raft().status().lastIndex();
         state = new ControllerState(committed, settings, random, nowMs());
         bootstrap();
-        List.copyOf(listeners).forEach(l -> l.gained(newTerm));
+        List.copyOf(listeners).forEach(l -> l.onLeadershipGained(newTerm));
     }
 
     private void bootstrap() {
         submit(ControllerState.bootstrap(), _ -> List.of(), this::bootstrapped);
     }
 
-    private void bootstrapped(Answer<Boolean> answer) {
-        if (answer instanceof Answer.Busy<Boolean>) {
-            var _ = shard.schedule(this::bootstrap, BOOTSTRAP_AGAIN_NANOS);
+    private void bootstrapped(CommandResult<Boolean> callback) {
+        if (callback instanceof CommandResult.Busy<Boolean>) {
+            var _ = shard.schedule(this::bootstrap, BOOTSTRAP_RETRY_NANOS);
         }
-        if (answer instanceof Answer.Failed<Boolean>(String message)) {
+        if (callback instanceof CommandResult.Failed<Boolean>(String message)) {
             throw new IllegalStateException(message);
         }
     }
@@ -445,10 +445,10 @@ public final class ControllerLoop implements StateMachine {
     public void leadershipLost(int oldTerm) {
         LOG.info("No longer the active controller of term {}", oldTerm);
         state = null;
-        pending.lost(leaderId);
-        known.look();
-        feed.end(leaderId, leaderTerm);
-        List.copyOf(listeners).forEach(l -> l.lost(oldTerm));
+        pendingBatches.failAll(leaderId);
+        propagationBarrier.checkAndRelease();
+        publisher.redirectAll(leaderId, leaderTerm);
+        List.copyOf(listeners).forEach(l -> l.onLeadershipLost(oldTerm));
     }
 
     @Override
@@ -462,8 +462,8 @@ public final class ControllerLoop implements StateMachine {
     }
 
     @Override
-    public void votersChanged(List<RaftStatus.Voter> now) {
-        voters = now;
+    public void votersChanged(List<RaftStatus.Voter> newVoters) {
+        voters = newVoters;
     }
 
     @Override
@@ -477,20 +477,20 @@ public final class ControllerLoop implements StateMachine {
     public byte[] snapshot() {
         return MetadataBatch.newBuilder()
                 .addAllRecords(ImageRecords.snapshot(committed))
-                .addAllAnswered(once.snapshot())
+                .addAllAnswered(deduplicator.snapshot())
                 .build()
                 .toByteArray();
     }
 
     @Override
     public void restore(long index, int entryTerm, byte[] snapshot) {
-        MetadataBatch whole = parse(index, snapshot);
+        MetadataBatch batch = parse(index, snapshot);
         ImageBuilder builder = new ImageBuilder(ClusterImage.EMPTY);
-        builder.replay(whole.getRecordsList());
+        builder.replay(batch.getRecordsList());
         committed = builder.build(index, entryTerm);
         history.applied(committed);
         securityLevel.applied(committed);
-        once.restore(whole.getAnsweredList());
-        feed.restored(committed);
+        deduplicator.restore(batch.getAnsweredList());
+        publisher.restored(committed);
     }
 }

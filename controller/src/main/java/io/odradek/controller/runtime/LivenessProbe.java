@@ -10,11 +10,11 @@ public interface LivenessProbe {
         /** Its host says that nobody listens: the process is gone. */
         REFUSED,
         /** Somebody accepted. */
-        ANSWERED,
+        ACCEPTED,
         /** No word within reasonable time; nothing is known. */
-        SILENT
+        UNKNOWN
     }
 
-    /** Calls {@code answer} once, on any thread. */
-    void probe(BrokerImage broker, Consumer<Verdict> answer);
+    /** Calls {@code callback} once, on any thread. */
+    void probe(BrokerImage broker, Consumer<Verdict> callback);
 }

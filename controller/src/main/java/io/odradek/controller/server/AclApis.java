@@ -21,8 +21,8 @@ import java.util.List;
 final class AclApis {
     private AclApis() {}
 
-    static Forwarding.Call<List<ApiError>> create(CreateAclsRequest request) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<List<ApiError>> create(CreateAclsRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.createAcls(new CreateAcls(
                         request.creations().stream().map(AclApis::acl).toList())),
                 AclApis::created);
@@ -47,8 +47,8 @@ final class AclApis {
                         .toList());
     }
 
-    static Forwarding.Call<List<DeleteAcls.Result>> delete(DeleteAclsRequest request) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<List<DeleteAcls.Result>> delete(DeleteAclsRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.deleteAcls(new DeleteAcls(
                         request.filters().stream().map(AclApis::filter).toList())),
                 AclApis::deleted);

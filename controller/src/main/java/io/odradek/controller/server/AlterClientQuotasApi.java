@@ -11,8 +11,8 @@ import java.util.List;
 final class AlterClientQuotasApi {
     private AlterClientQuotasApi() {}
 
-    static Forwarding.Call<List<ApiError>> call(AlterClientQuotasRequest request) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<List<ApiError>> call(AlterClientQuotasRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.alterQuotas(new AlterQuotas(
                         request.entries().stream()
                                 .map(AlterClientQuotasApi::item)

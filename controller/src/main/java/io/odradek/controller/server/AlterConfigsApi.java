@@ -12,8 +12,8 @@ import java.util.List;
 final class AlterConfigsApi {
     private AlterConfigsApi() {}
 
-    static Forwarding.Call<List<AlterConfigs.Result>> call(AlterConfigsRequest request, PolicyVerdicts policies) {
-        ConfigResources resources = new ConfigResources();
+    static ForwardedRequestHandler.Call<List<AlterConfigs.Result>> call(AlterConfigsRequest request, PolicyVerdicts policies) {
+        AlterConfigsResources resources = new AlterConfigsResources();
         for (var resource : request.resources()) {
             resources.add(
                     resource.resourceType(),
@@ -22,7 +22,7 @@ final class AlterConfigsApi {
                             .map(c -> new AlterConfigs.Operation(c.name(), AlterConfigs.Kind.SET, c.value()))
                             .toList());
         }
-        return new Forwarding.Call<>(
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.alterConfigs(
                         new AlterConfigs(resources.items(), true, request.validateOnly()), policies),
                 results -> AlterConfigsResponse.builder()

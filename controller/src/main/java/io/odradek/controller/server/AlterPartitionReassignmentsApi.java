@@ -14,14 +14,14 @@ import java.util.List;
 final class AlterPartitionReassignmentsApi {
     private AlterPartitionReassignmentsApi() {}
 
-    static Forwarding.Call<AlterReassignments.Reply> call(AlterPartitionReassignmentsRequest request) {
+    static ForwardedRequestHandler.Call<AlterReassignments.Reply> call(AlterPartitionReassignmentsRequest request) {
         List<AlterReassignments.Item> items = new ArrayList<>();
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
                 items.add(new AlterReassignments.Item(topic.name(), partition.partitionIndex(), partition.replicas()));
             }
         }
-        return new Forwarding.Call<>(
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.alterReassignments(
                         new AlterReassignments(request.allowReplicationFactorChange(), items)),
                 reply -> response(request, reply));

@@ -15,8 +15,8 @@ import java.util.Map;
 final class AlterUserScramCredentialsApi {
     private AlterUserScramCredentialsApi() {}
 
-    static Forwarding.Call<Map<String, ApiError>> call(AlterUserScramCredentialsRequest request) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<Map<String, ApiError>> call(AlterUserScramCredentialsRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.alterScram(new AlterScram(
                         request.deletions().stream()
                                 .map(d -> new ScramUser(d.name(), d.mechanism()))

@@ -1,7 +1,7 @@
 package io.odradek.controller.server;
 
 import io.odradek.controller.state.ApiError;
-import io.odradek.controller.state.AssignReplicas;
+import io.odradek.controller.state.AssignReplicasToDirs;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.wire.message.AssignReplicasToDirsRequest;
 import io.odradek.wire.message.AssignReplicasToDirsRequest.DirectoryData;
@@ -19,22 +19,22 @@ import java.util.List;
 final class AssignReplicasToDirsApi {
     private AssignReplicasToDirsApi() {}
 
-    static Forwarding.Call<AssignReplicas.Reply> call(AssignReplicasToDirsRequest request) {
-        List<AssignReplicas.Item> items = new ArrayList<>();
+    static ForwardedRequestHandler.Call<AssignReplicasToDirs.Reply> call(AssignReplicasToDirsRequest request) {
+        List<AssignReplicasToDirs.Item> items = new ArrayList<>();
         for (DirectoryData directory : request.directories()) {
             for (TopicData topic : directory.topics()) {
                 for (PartitionData partition : topic.partitions()) {
-                    items.add(new AssignReplicas.Item(topic.topicId(), partition.partitionIndex(), directory.id()));
+                    items.add(new AssignReplicasToDirs.Item(topic.topicId(), partition.partitionIndex(), directory.id()));
                 }
             }
         }
-        return new Forwarding.Call<>(
-                ControllerState.assignReplicas(new AssignReplicas(request.brokerId(), request.brokerEpoch(), items)),
+        return new ForwardedRequestHandler.Call<>(
+                ControllerState.assignReplicas(new AssignReplicasToDirs(request.brokerId(), request.brokerEpoch(), items)),
                 reply -> response(request, reply));
     }
 
     private static AssignReplicasToDirsResponse response(
-            AssignReplicasToDirsRequest request, AssignReplicas.Reply reply) {
+            AssignReplicasToDirsRequest request, AssignReplicasToDirs.Reply reply) {
         if (reply.error().isError()) {
             return new AssignReplicasToDirsResponse(0, reply.error().code().code(), List.of());
         }

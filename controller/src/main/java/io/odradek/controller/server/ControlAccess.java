@@ -17,10 +17,10 @@ import java.util.function.Supplier;
  * How nodes and controllers reach each other. Credentials that authenticate peers give each connection a {@link
  * io.odradek.wire.runtime.ControlPeer}.
  *
- * @param accepting at a controller's listener; called once, when the metadata log is open
- * @param connecting for the next connection to a controller
+ * @param serverCredentials at a controller's listener; called once, when the metadata log is open
+ * @param channelCredentials for the next connection to a controller
  */
-public record ControlAccess(Function<Facts, ServerCredentials> accepting, Supplier<ChannelCredentials> connecting) {
+public record ControlAccess(Function<ListenerContext, ServerCredentials> serverCredentials, Supplier<ChannelCredentials> channelCredentials) {
 
     /** Nothing is encrypted, and everybody believed. */
     public static final ControlAccess OPEN =
@@ -34,7 +34,7 @@ public record ControlAccess(Function<Facts, ServerCredentials> accepting, Suppli
      * @param securityLegacy whether the cluster is known to be at {@code security.version} 0
      * @param initialUsers those of {@code kafka-storage.sh format --add-scram}
      */
-    public record Facts(
+    public record ListenerContext(
             Supplier<ClusterImage> committed,
             IntSupplier leaderId,
             BooleanSupplier securityLegacy,

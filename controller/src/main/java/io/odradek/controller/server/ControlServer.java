@@ -7,7 +7,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.odradek.controller.runtime.ControllerLoop;
-import io.odradek.controller.runtime.Watch;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftConfig;
@@ -54,8 +54,8 @@ public final class ControlServer {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(10, TimeUnit.SECONDS)
                 .keepAliveTimeout(3, TimeUnit.SECONDS)
-                .intercept(Caller.onlyNodes())
-                .addService(new RaftDelivery(clusterId, nodeId, transport))
+                .intercept(ControlCallerCheck.clusterNodesOnly())
+                .addService(new RaftGrpcService(clusterId, nodeId, transport))
                 .addService(ControlServiceGrpc.bindService(control))
                 .build();
         try {
@@ -75,10 +75,10 @@ public final class ControlServer {
      * @param listenerName of the controllers, as clients are shown it
      */
     public static ControlServiceGrpc.AsyncService service(
-            Shard shard, ControllerLoop loop, Watch watch, Raft raft, String listenerName) {
-        ControllerAddresses controllers = new ControllerAddresses(loop);
+            Shard shard, ControllerLoop loop, BrokerLivenessMonitor livenessMonitor, Raft raft, String listenerName) {
+        ControllerRedirects controllers = new ControllerRedirects(loop);
         return new ControlService(
-                shard, loop, watch, controllers, new Forwarding(shard, loop, controllers, raft, listenerName));
+                shard, loop, livenessMonitor, controllers, new ForwardedRequestHandler(shard, loop, controllers, raft, listenerName));
     }
 
     private static String rootMessage(Throwable e) {

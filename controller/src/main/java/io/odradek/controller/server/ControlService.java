@@ -4,10 +4,10 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.runtime.Answer;
-import io.odradek.controller.runtime.Asked;
+import io.odradek.controller.runtime.CommandResult;
+import io.odradek.controller.runtime.RequestAttempt;
 import io.odradek.controller.runtime.ControllerLoop;
-import io.odradek.controller.runtime.Watch;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.ProducerIds;
@@ -40,33 +40,33 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
     private final String clusterId;
     private final Shard shard;
     private final ControllerLoop loop;
-    private final Watch watch;
-    private final ControllerAddresses controllers;
-    private final Forwarding forwarding;
+    private final BrokerLivenessMonitor livenessMonitor;
+    private final ControllerRedirects controllers;
+    private final ForwardedRequestHandler forwardedRequests;
     private final AtomicLong nextStream = new AtomicLong();
 
     /** Confined to the shard. */
-    private final Map<Long, SessionStream> sessions = new HashMap<>();
+    private final Map<Long, BrokerSessionStream> sessions = new HashMap<>();
 
     ControlService(
-            Shard shard, ControllerLoop loop, Watch watch, ControllerAddresses controllers, Forwarding forwarding) {
+            Shard shard, ControllerLoop loop, BrokerLivenessMonitor livenessMonitor, ControllerRedirects controllers, ForwardedRequestHandler forwardedRequests) {
         this.clusterId = loop.settings().clusterId();
         this.shard = shard;
         this.loop = loop;
-        this.watch = watch;
+        this.livenessMonitor = livenessMonitor;
         this.controllers = controllers;
-        this.forwarding = forwarding;
+        this.forwardedRequests = forwardedRequests;
         loop.addListener(this);
     }
 
     @Override
     public StreamObserver<SessionRequest> session(StreamObserver<SessionResponse> replies) {
         long id = nextStream.getAndIncrement();
-        SessionStream stream = new SessionStream(
+        BrokerSessionStream stream = new BrokerSessionStream(
                 id,
                 shard,
                 loop,
-                watch,
+                livenessMonitor,
                 controllers,
                 (ServerCallStreamObserver<SessionResponse>) replies,
                 () -> sessions.remove(id));
@@ -89,7 +89,7 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
                     .asRuntimeException());
             return;
         }
-        if (isRefused(request.getNodeId(), replies)) {
+        if (rejectIfUnauthorized(request.getNodeId(), replies)) {
             return;
         }
         MetadataStream.open(shard, loop, controllers, request, (ServerCallStreamObserver<MetadataUpdate>) replies);
@@ -97,22 +97,22 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
 
     @Override
     public void alterPartition(AlterPartitionRequest request, StreamObserver<AlterPartitionResponse> replies) {
-        if (isRefused(request.getBrokerId(), replies)) {
+        if (rejectIfUnauthorized(request.getBrokerId(), replies)) {
             return;
         }
-        call(replies, ControllerState.alterPartitions(Mapping.alterPartitions(request)), answer -> switch (answer) {
-            case Answer.Done(var reply) -> Mapping.alterPartitions(reply);
-            case Answer.NotLeader(int leader, int term) ->
+        call(replies, ControllerState.alterPartitions(ControlMessageMapper.alterPartitions(request)), result -> switch (result) {
+            case CommandResult.Done(var reply) -> ControlMessageMapper.alterPartitions(reply);
+            case CommandResult.NotLeader(int leader, int term) ->
                 AlterPartitionResponse.newBuilder()
                         .setNotController(controllers.notController(leader, term))
                         .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
                         .build();
-            case Answer.Busy() ->
+            case CommandResult.Busy() ->
                 AlterPartitionResponse.newBuilder()
-                        .setNotController(controllers.later())
+                        .setNotController(controllers.retryLater())
                         .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
                         .build();
-            case Answer.Failed(String _) ->
+            case CommandResult.Failed(String _) ->
                 AlterPartitionResponse.newBuilder()
                         .setErrorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code())
                         .build();
@@ -122,42 +122,42 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
     @Override
     public void allocateProducerIds(
             AllocateProducerIdsRequest request, StreamObserver<AllocateProducerIdsResponse> replies) {
-        if (isRefused(request.getBrokerId(), replies)) {
+        if (rejectIfUnauthorized(request.getBrokerId(), replies)) {
             return;
         }
         Consumer<AllocateProducerIdsResponse> respond = respondTo(replies);
         Command<ProducerIds.Reply> command =
                 ControllerState.allocateProducerIds(request.getBrokerId(), request.getBrokerEpoch());
-        Consumer<Answer<ProducerIds.Reply>> first =
-                answer -> respond.accept(producerIds(answer.map(Mapping::producerIds)));
+        Consumer<CommandResult<ProducerIds.Reply>> first =
+                result -> respond.accept(producerIds(result.map(ControlMessageMapper::producerIds)));
         shard.execute(() -> {
             if (request.hasRequestId()) {
-                loop.submitOnce(
-                        new Asked(Uuids.fromProto(request.getRequestId()), request.getAgain()),
+                loop.submitIdempotent(
+                        new RequestAttempt(Uuids.fromProto(request.getRequestId()), request.getAgain()),
                         command,
-                        reply -> Mapping.producerIds(reply).toByteString(),
+                        reply -> ControlMessageMapper.producerIds(reply).toByteString(),
                         first,
-                        again -> respond.accept(producerIds(again.map(Mapping::producerIds))));
+                        duplicate -> respond.accept(producerIds(duplicate.map(ControlMessageMapper::producerIds))));
             } else {
                 loop.submit(command, first);
             }
         });
     }
 
-    private AllocateProducerIdsResponse producerIds(Answer<AllocateProducerIdsResponse> answer) {
-        return switch (answer) {
-            case Answer.Done(var response) -> response;
-            case Answer.NotLeader(int leader, int term) ->
+    private AllocateProducerIdsResponse producerIds(CommandResult<AllocateProducerIdsResponse> result) {
+        return switch (result) {
+            case CommandResult.Done(var response) -> response;
+            case CommandResult.NotLeader(int leader, int term) ->
                 AllocateProducerIdsResponse.newBuilder()
                         .setNotController(controllers.notController(leader, term))
                         .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
                         .build();
-            case Answer.Busy() ->
+            case CommandResult.Busy() ->
                 AllocateProducerIdsResponse.newBuilder()
-                        .setNotController(controllers.later())
+                        .setNotController(controllers.retryLater())
                         .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
                         .build();
-            case Answer.Failed(String _) ->
+            case CommandResult.Failed(String _) ->
                 AllocateProducerIdsResponse.newBuilder()
                         .setErrorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code())
                         .build();
@@ -165,20 +165,20 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
     }
 
     /** Answers who speaks for another node than his. */
-    private static boolean isRefused(int node, StreamObserver<?> replies) {
-        Optional<Status> flaw = Caller.flaw(node);
-        flaw.ifPresent(status -> replies.onError(status.asRuntimeException()));
-        return flaw.isPresent();
+    private static boolean rejectIfUnauthorized(int node, StreamObserver<?> replies) {
+        Optional<Status> rejection = ControlCallerCheck.checkActsFor(node);
+        rejection.ifPresent(status -> replies.onError(status.asRuntimeException()));
+        return rejection.isPresent();
     }
 
-    private <R, P> void call(StreamObserver<P> replies, Command<R> command, Function<Answer<R>, P> encode) {
+    private <R, P> void call(StreamObserver<P> replies, Command<R> command, Function<CommandResult<R>, P> encode) {
         Consumer<P> respond = respondTo(replies);
         shard.execute(() -> loop.submit(command, a -> respond.accept(encode.apply(a))));
     }
 
     @Override
     public void forward(ForwardRequest request, StreamObserver<ForwardResponse> replies) {
-        forwarding.handle(request, respondTo(replies));
+        forwardedRequests.handle(request, respondTo(replies));
     }
 
     private static <P> Consumer<P> respondTo(StreamObserver<P> replies) {
@@ -191,10 +191,10 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
     }
 
     @Override
-    public void gained(int term) {}
+    public void onLeadershipGained(int term) {}
 
     @Override
-    public void lost(int term) {
+    public void onLeadershipLost(int term) {
         List.copyOf(sessions.values()).forEach(s -> s.notLeader(loop.leaderId(), loop.leaderTerm()));
     }
 }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 final class CreatePartitionsApi {
     /** From here on clients know that they changed too much. */
-    private static final int WITH_QUOTA = 3;
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 3;
 
     private CreatePartitionsApi() {}
 
     static MutationQuota.Mutation mutation(CreatePartitionsRequest request) {
         return new MutationQuota.Mutation(
-                WITH_QUOTA,
+                FIRST_VERSION_WITH_QUOTA_ERROR,
                 image -> request.validateOnly()
                         ? 0
                         : request.topics().stream()
@@ -36,8 +36,8 @@ final class CreatePartitionsApi {
                         .toList()));
     }
 
-    static Forwarding.Call<List<CreatePartitions.Result>> call(CreatePartitionsRequest request) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<List<CreatePartitions.Result>> call(CreatePartitionsRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.createPartitions(new CreatePartitions(
                         request.topics().stream().map(CreatePartitionsApi::item).toList(), request.validateOnly())),
                 CreatePartitionsApi::response);

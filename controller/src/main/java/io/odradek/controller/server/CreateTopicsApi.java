@@ -6,7 +6,7 @@ import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.CreateTopics;
 import io.odradek.controller.state.PolicyVerdicts;
-import io.odradek.controller.state.ShownConfigs;
+import io.odradek.controller.state.CreatedTopicConfigs;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 final class CreateTopicsApi {
     /** From here on clients know that they changed too much. */
-    private static final int WITH_QUOTA = 6;
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 6;
 
     private CreateTopicsApi() {}
 
     static MutationQuota.Mutation mutation(CreateTopicsRequest request, ControllerSettings settings) {
         return new MutationQuota.Mutation(
-                WITH_QUOTA,
+                FIRST_VERSION_WITH_QUOTA_ERROR,
                 image -> request.validateOnly()
                         ? 0
                         : request.topics().stream()
@@ -57,9 +57,9 @@ final class CreateTopicsApi {
     /**
      * @param loop knows the configs of topics, which are not kept for those who ask again
      */
-    static Forwarding.Call<List<CreateTopics.Result>> call(
+    static ForwardedRequestHandler.Call<List<CreateTopics.Result>> call(
             CreateTopicsRequest request, ControllerLoop loop, PolicyVerdicts policies) {
-        return new Forwarding.Call<>(
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.createTopics(
                         new CreateTopics(
                                 request.topics().stream()
@@ -67,9 +67,9 @@ final class CreateTopicsApi {
                                         .toList(),
                                 request.validateOnly()),
                         policies),
-                results -> response(results, shared()),
+                results -> response(results, memoizedConfigs()),
                 results -> response(results, _ -> List.of()),
-                kept -> whole((CreateTopicsResponse) kept, loop));
+                cached -> withConfigs((CreateTopicsResponse) cached, loop));
     }
 
     private static CreateTopics.NewTopic topic(CreatableTopic topic) {
@@ -107,7 +107,7 @@ final class CreateTopicsApi {
     }
 
     /** What is the same list for many topics stays one. */
-    private static Function<List<ConfigValue>, List<CreatableTopicConfigs>> shared() {
+    private static Function<List<ConfigValue>, List<CreatableTopicConfigs>> memoizedConfigs() {
         IdentityHashMap<List<ConfigValue>, List<CreatableTopicConfigs>> known = new IdentityHashMap<>();
         return values -> known.computeIfAbsent(values, CreateTopicsApi::configs);
     }
@@ -119,18 +119,18 @@ final class CreateTopicsApi {
                 .toList();
     }
 
-    private static CreateTopicsResponse whole(CreateTopicsResponse kept, ControllerLoop loop) {
-        ShownConfigs shown = new ShownConfigs(loop.settings());
-        Function<List<ConfigValue>, List<CreatableTopicConfigs>> configs = shared();
-        List<CreatableTopicResult> topics = new ArrayList<>(kept.topics().size());
-        for (CreatableTopicResult topic : kept.topics()) {
+    private static CreateTopicsResponse withConfigs(CreateTopicsResponse cached, ControllerLoop loop) {
+        CreatedTopicConfigs shown = new CreatedTopicConfigs(loop.settings());
+        Function<List<ConfigValue>, List<CreatableTopicConfigs>> configs = memoizedConfigs();
+        List<CreatableTopicResult> topics = new ArrayList<>(cached.topics().size());
+        for (CreatableTopicResult topic : cached.topics()) {
             boolean created = topic.errorCode() == ErrorCode.NONE.code();
-            topics.add(created ? whole(topic, configs.apply(shown.of(topic.name(), loop.committed()))) : topic);
+            topics.add(created ? withConfigs(topic, configs.apply(shown.of(topic.name(), loop.committed()))) : topic);
         }
         return CreateTopicsResponse.builder().topics(topics).build();
     }
 
-    private static CreatableTopicResult whole(CreatableTopicResult topic, List<CreatableTopicConfigs> configs) {
+    private static CreatableTopicResult withConfigs(CreatableTopicResult topic, List<CreatableTopicConfigs> configs) {
         return CreatableTopicResult.builder()
                 .name(topic.name())
                 .topicId(topic.topicId())

@@ -21,35 +21,35 @@ import java.util.Optional;
 final class DelegationTokenApis {
     private static final short REQUESTER_SINCE = 3;
 
-    private final Principal somebody;
+    private final Principal requester;
     private final long wallMs;
 
     /**
-     * @param somebody who asks, such as {@code User:anna}
+     * @param requester who asks, such as {@code User:anna}
      * @param wallMs now, since 1970
      */
-    DelegationTokenApis(String somebody, long wallMs) {
-        this.somebody = Principal.of(somebody);
+    DelegationTokenApis(String requester, long wallMs) {
+        this.requester = Principal.of(requester);
         this.wallMs = wallMs;
     }
 
     /** What is remembered of the answer lacks what {@code secret} makes of the token's id. */
-    Forwarding.Call<CreateToken.Reply> create(
+    ForwardedRequestHandler.Call<CreateToken.Reply> create(
             CreateDelegationTokenRequest request, short version, Optional<TokenSecret> secret) {
         CreateToken command = new CreateToken(
                 Principal.named(request.ownerPrincipalType(), request.ownerPrincipalName())
-                        .orElse(somebody),
-                somebody,
+                        .orElse(requester),
+                requester,
                 request.renewers().stream()
                         .map(renewer -> new Principal(renewer.principalType(), renewer.principalName()))
                         .toList(),
                 request.maxLifetimeMs(),
                 wallMs);
-        return new Forwarding.Call<>(
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.createToken(command),
-                reply -> whole(created(reply, version), secret),
+                reply -> withHmac(created(reply, version), secret),
                 reply -> created(reply, version),
-                response -> whole(response, secret));
+                response -> withHmac(response, secret));
     }
 
     private static CreateDelegationTokenResponse created(CreateToken.Reply reply, short version) {
@@ -69,7 +69,7 @@ final class DelegationTokenApis {
         return response.build();
     }
 
-    private static Response whole(Response response, Optional<TokenSecret> secret) {
+    private static Response withHmac(Response response, Optional<TokenSecret> secret) {
         if (response instanceof CreateDelegationTokenResponse created
                 && !created.tokenId().isEmpty()
                 && secret.isPresent()) {
@@ -79,20 +79,20 @@ final class DelegationTokenApis {
         return response;
     }
 
-    Forwarding.Call<ChangeToken.Reply> renew(RenewDelegationTokenRequest request) {
-        return new Forwarding.Call<>(
+    ForwardedRequestHandler.Call<ChangeToken.Reply> renew(RenewDelegationTokenRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 change(ChangeToken.Kind.RENEW, request.hmac(), request.renewPeriodMs()),
                 reply -> new RenewDelegationTokenResponse(reply.error().code(), reply.expiryMs(), 0));
     }
 
-    Forwarding.Call<ChangeToken.Reply> expire(ExpireDelegationTokenRequest request) {
-        return new Forwarding.Call<>(
+    ForwardedRequestHandler.Call<ChangeToken.Reply> expire(ExpireDelegationTokenRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 change(ChangeToken.Kind.EXPIRE, request.hmac(), request.expiryTimePeriodMs()),
                 reply -> new ExpireDelegationTokenResponse(reply.error().code(), reply.expiryMs(), 0));
     }
 
     private ControllerState.Command<ChangeToken.Reply> change(ChangeToken.Kind kind, ByteBuffer hmac, long periodMs) {
         return ControllerState.changeToken(
-                new ChangeToken(kind, ByteString.copyFrom(hmac.duplicate()), somebody, periodMs, wallMs));
+                new ChangeToken(kind, ByteString.copyFrom(hmac.duplicate()), requester, periodMs, wallMs));
     }
 }

@@ -11,20 +11,20 @@ import java.util.List;
 
 final class DeleteTopicsApi {
     /** From here on a topic may be named by its id. */
-    private static final int BY_STATE = 6;
+    private static final int FIRST_VERSION_WITH_TOPIC_IDS = 6;
 
     /** From here on clients know the error for topics that may not be deleted. */
-    private static final int WITH_DISABLED = 3;
+    private static final int FIRST_VERSION_WITH_DISABLED_ERROR = 3;
 
     /** From here on clients know that they changed too much. */
-    private static final int WITH_QUOTA = 5;
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 5;
 
     private DeleteTopicsApi() {}
 
     static MutationQuota.Mutation mutation(DeleteTopicsRequest request, short version) {
         List<DeleteTopics.Target> targets = targets(request, version);
         return new MutationQuota.Mutation(
-                WITH_QUOTA,
+                FIRST_VERSION_WITH_QUOTA_ERROR,
                 image -> targets.stream()
                         .flatMap(target ->
                                 image.topic(target.id()).or(() -> image.topic(String.valueOf(target.name()))).stream())
@@ -40,14 +40,14 @@ final class DeleteTopicsApi {
                         version));
     }
 
-    static Forwarding.Call<List<DeleteTopics.Result>> call(DeleteTopicsRequest request, short version) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<List<DeleteTopics.Result>> call(DeleteTopicsRequest request, short version) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.deleteTopics(new DeleteTopics(targets(request, version))),
                 results -> response(results, version));
     }
 
     private static List<DeleteTopics.Target> targets(DeleteTopicsRequest request, short version) {
-        return version >= BY_STATE
+        return version >= FIRST_VERSION_WITH_TOPIC_IDS
                 ? request.topics().stream()
                         .map(t -> new DeleteTopics.Target(t.name(), t.topicId()))
                         .toList()
@@ -57,7 +57,7 @@ final class DeleteTopicsApi {
     }
 
     private static ErrorCode code(ErrorCode error, short version) {
-        return error == ErrorCode.TOPIC_DELETION_DISABLED && version < WITH_DISABLED
+        return error == ErrorCode.TOPIC_DELETION_DISABLED && version < FIRST_VERSION_WITH_DISABLED_ERROR
                 ? ErrorCode.INVALID_REQUEST
                 : error;
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The quorum as KIP-595 and KIP-836 show it. Kafka counts ends, raft counts last entries. */
 final class DescribeQuorumApi {
     /** The first version that shows the voters' addresses and directories. */
-    private static final short NODES = 2;
+    private static final short FIRST_VERSION_WITH_NODES = 2;
 
     private DescribeQuorumApi() {}
 
@@ -38,7 +38,7 @@ final class DescribeQuorumApi {
                 0, (short) 0, null, status.leaderId(), status.term(), status.commitIndex() + 1, voters, observers);
         return DescribeQuorumResponse.builder()
                 .topics(List.of(new TopicData("__cluster_metadata", List.of(partition))))
-                .nodes(version >= NODES ? nodes(status, listenerName) : List.of())
+                .nodes(version >= FIRST_VERSION_WITH_NODES ? nodes(status, listenerName) : List.of())
                 .build();
     }
 
@@ -55,7 +55,7 @@ final class DescribeQuorumApi {
     private static ReplicaState replica(RaftStatus.Replica replica, short version) {
         return new ReplicaState(
                 replica.id(),
-                version >= NODES ? replica.directoryId() : Uuids.ZERO,
+                version >= FIRST_VERSION_WITH_NODES ? replica.directoryId() : Uuids.ZERO,
                 replica.matchIndex() + 1,
                 replica.lastFetchMs(),
                 replica.lastCaughtUpMs());

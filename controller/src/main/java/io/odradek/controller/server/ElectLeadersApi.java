@@ -18,17 +18,17 @@ final class ElectLeadersApi {
 
     private ElectLeadersApi() {}
 
-    static Forwarding.Call<List<ElectLeaders.Result>> call(ElectLeadersRequest request) {
-        @Nullable List<TopicPartitions> asked = request.topicPartitions();
+    static ForwardedRequestHandler.Call<List<ElectLeaders.Result>> call(ElectLeadersRequest request) {
+        @Nullable List<TopicPartitions> requested = request.topicPartitions();
         List<ElectLeaders.Target> targets = new ArrayList<>();
-        if (asked != null) {
-            for (TopicPartitions topic : asked) {
+        if (requested != null) {
+            for (TopicPartitions topic : requested) {
                 topic.partitions().forEach(p -> targets.add(new ElectLeaders.Target(topic.topic(), p)));
             }
         }
-        return new Forwarding.Call<>(
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.electLeaders(
-                        new ElectLeaders(request.electionType() == UNCLEAN, asked == null, targets)),
+                        new ElectLeaders(request.electionType() == UNCLEAN, requested == null, targets)),
                 ElectLeadersApi::response);
     }
 

@@ -2,7 +2,7 @@ package io.odradek.controller.server;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.odradek.controller.runtime.Watch;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus.Voter;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Raft's messages over gRPC: one stream per pair and direction. The streams double as a tripwire:
  * when a peer's process dies, its end is reported at once. Confined to the raft shard, but for
- * {@link #incoming}.
+ * {@link #stream}.
  *
  * <p>Raft says who is to be reached ({@link #reach}). Besides, whoever speaks to us says where it
  * listens, and is answered there; and a node that knows nobody asks at its bootstrap addresses,
@@ -37,7 +37,7 @@ public final class GrpcRaftTransport implements RaftTransport {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcRaftTransport.class);
 
     /** Others than voters that are answered at a time; more are not. */
-    private static final int STRANGERS_MAX = 256;
+    private static final int MAX_NON_VOTER_PEERS = 256;
 
     /** A link that nobody needs is given up after twice this time. */
     private static final long SWEEP_NANOS = 5_000_000_000L;
@@ -45,20 +45,20 @@ public final class GrpcRaftTransport implements RaftTransport {
     private final Self self;
     private final Shard shard;
     private final EventLoopGroup loops;
-    private final Watch watch;
+    private final BrokerLivenessMonitor livenessMonitor;
     private final Supplier<ChannelCredentials> credentials;
-    private final Map<Integer, PeerLink> links = new HashMap<>();
+    private final Map<Integer, RaftPeerLink> links = new HashMap<>();
 
     /** Those raft named last. */
-    private final Map<Integer, Address> named = new HashMap<>();
+    private final Map<Integer, ControllerEndpoint> voterAddresses = new HashMap<>();
 
     /** What peers said of themselves on the streams they speak on now. */
-    private final Map<Integer, PeerInfo> heard = new TreeMap<>();
+    private final Map<Integer, RaftPeerInfo> advertised = new TreeMap<>();
 
-    private final Map<Integer, Address> bootstrap = new TreeMap<>();
+    private final Map<Integer, ControllerEndpoint> bootstrap = new TreeMap<>();
 
     /** The stream each peer speaks on now. */
-    private final Map<Integer, Incoming> incoming = new HashMap<>();
+    private final Map<Integer, IncomingStream> incoming = new HashMap<>();
 
     /** Links that nobody has needed since the last sweep. */
     private final Set<Integer> idle = new HashSet<>();
@@ -71,7 +71,7 @@ public final class GrpcRaftTransport implements RaftTransport {
      *
      * @param info said to others; empty in a static quorum
      */
-    public record Self(int nodeId, String clusterId, Optional<PeerInfo> info) {}
+    public record Self(int nodeId, String clusterId, Optional<RaftPeerInfo> info) {}
 
     /**
      * @param voters to begin with; raft names others later
@@ -81,18 +81,18 @@ public final class GrpcRaftTransport implements RaftTransport {
     public GrpcRaftTransport(
             Self self,
             List<Voter> voters,
-            List<Address> bootstrapServers,
+            List<ControllerEndpoint> bootstrapServers,
             Shard shard,
             EventLoopGroup loops,
-            Watch watch,
+            BrokerLivenessMonitor livenessMonitor,
             Supplier<ChannelCredentials> credentials) {
         this.self = self;
         this.shard = shard;
         this.loops = loops;
-        this.watch = watch;
+        this.livenessMonitor = livenessMonitor;
         this.credentials = credentials;
-        name(voters);
-        for (Address address : new LinkedHashSet<>(bootstrapServers)) {
+        setVoters(voters);
+        for (ControllerEndpoint address : new LinkedHashSet<>(bootstrapServers)) {
             if (self.info().stream().noneMatch(own -> own.address().equals(address))) {
                 bootstrap.put(-1 - bootstrap.size(), address);
             }
@@ -100,11 +100,11 @@ public final class GrpcRaftTransport implements RaftTransport {
     }
 
     @Override
-    public void start(Receiver ear) {
+    public void start(Receiver messageReceiver) {
         shard.execute(() -> {
-            receiver = ear;
-            named.keySet().forEach(this::relink);
-            if (named.isEmpty()) {
+            receiver = messageReceiver;
+            voterAddresses.keySet().forEach(this::relink);
+            if (voterAddresses.isEmpty()) {
                 bootstrap.keySet().forEach(this::relink);
             }
             sweepLater();
@@ -113,19 +113,19 @@ public final class GrpcRaftTransport implements RaftTransport {
 
     @Override
     public void reach(List<Voter> voters) {
-        Set<Integer> concerned = new HashSet<>(named.keySet());
-        name(voters);
-        concerned.addAll(named.keySet());
+        Set<Integer> affected = new HashSet<>(voterAddresses.keySet());
+        setVoters(voters);
+        affected.addAll(voterAddresses.keySet());
         if (receiver != null) {
-            concerned.forEach(this::relink);
+            affected.forEach(this::relink);
         }
     }
 
-    private void name(List<Voter> voters) {
-        named.clear();
+    private void setVoters(List<Voter> voters) {
+        voterAddresses.clear();
         for (Voter voter : voters) {
             if (voter.id() != self.nodeId()) {
-                named.put(voter.id(), Address.of(voter));
+                voterAddresses.put(voter.id(), ControllerEndpoint.of(voter));
             }
         }
     }
@@ -137,36 +137,36 @@ public final class GrpcRaftTransport implements RaftTransport {
 
     /** Whether the message may belong to the metadata history of this node. From any thread. */
     boolean admits(RaftEnvelope envelope) {
-        return watch.history().admits(envelope);
+        return livenessMonitor.history().admits(envelope);
     }
 
     /** Whether a stream that says this comes from here. */
-    boolean isOwn(PeerInfo info) {
+    boolean isOwn(RaftPeerInfo info) {
         return self.info().stream().anyMatch(own -> own.directoryId().equals(info.directoryId()));
     }
 
     /** What this node says of itself, and others said of themselves. */
-    Map<Integer, PeerInfo> present() {
-        Map<Integer, PeerInfo> present = new TreeMap<>(heard);
-        self.info().ifPresent(own -> present.put(self.nodeId(), own));
-        return present;
+    Map<Integer, RaftPeerInfo> connectedPeers() {
+        Map<Integer, RaftPeerInfo> peers = new TreeMap<>(advertised);
+        self.info().ifPresent(own -> peers.put(self.nodeId(), own));
+        return peers;
     }
 
     @Override
     public void send(int to, RaftMessage message) {
         idle.remove(to);
-        @Nullable PeerLink link = links.get(to);
+        @Nullable RaftPeerLink link = links.get(to);
         if (link == null && to < 0) {
             relink(to);
         } else if (link != null) {
-            link.send(RaftMessages.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
-                    .setHistoryId(watch.history().id())
+            link.send(RaftMessageMapper.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
+                    .setHistoryId(livenessMonitor.history().id())
                     .build());
         }
     }
 
     /** {@code message} with word of who sends it, for the first on a stream. */
-    RaftEnvelope introduced(RaftEnvelope message) {
+    RaftEnvelope withSenderInfo(RaftEnvelope message) {
         return self.info()
                 .map(own -> message.toBuilder().setSender(own.toProto()).build())
                 .orElse(message);
@@ -175,7 +175,7 @@ public final class GrpcRaftTransport implements RaftTransport {
     /** Stops connecting and drops every connection; on the shard. */
     public void close() {
         closed = true;
-        links.values().forEach(PeerLink::close);
+        links.values().forEach(RaftPeerLink::close);
     }
 
     ChannelCredentials credentials() {
@@ -188,26 +188,26 @@ public final class GrpcRaftTransport implements RaftTransport {
 
     /** Points the link to {@code peer} at all the addresses it may have, or gives it up. */
     private void relink(int peer) {
-        List<Address> addresses = new ArrayList<>();
-        @Nullable Address known = peer < 0 ? bootstrap.get(peer) : named.get(peer);
+        List<ControllerEndpoint> addresses = new ArrayList<>();
+        @Nullable ControllerEndpoint known = peer < 0 ? bootstrap.get(peer) : voterAddresses.get(peer);
         if (known != null) {
             addresses.add(known);
         }
-        @Nullable PeerInfo info = heard.get(peer);
+        @Nullable RaftPeerInfo info = advertised.get(peer);
         if (info != null && !addresses.contains(info.address())) {
             addresses.add(info.address());
         }
-        @Nullable PeerLink link = links.get(peer);
+        @Nullable RaftPeerLink link = links.get(peer);
         if (addresses.isEmpty() || closed) {
             return; // The sweep takes the link, unless it is needed again.
         }
         idle.remove(peer);
         if (link == null) {
-            PeerLink made = new PeerLink(peer, addresses, shard, loops, this);
-            links.put(peer, made);
-            made.connect();
+            RaftPeerLink created = new RaftPeerLink(peer, addresses, shard, loops, this);
+            links.put(peer, created);
+            created.connect();
         } else {
-            link.readdress(addresses);
+            link.updateAddresses(addresses);
         }
     }
 
@@ -229,7 +229,7 @@ public final class GrpcRaftTransport implements RaftTransport {
                 .forEach(peer -> Objects.requireNonNull(links.remove(peer)).close());
         idle.clear();
         for (int peer : links.keySet()) {
-            if (!named.containsKey(peer) && !incoming.containsKey(peer)) {
+            if (!voterAddresses.containsKey(peer) && !incoming.containsKey(peer)) {
                 idle.add(peer);
             }
         }
@@ -242,7 +242,7 @@ public final class GrpcRaftTransport implements RaftTransport {
     // What links and incoming streams tell, on the shard.
 
     void connected(int peer) {
-        watch.peerBack(peer);
+        livenessMonitor.onPeerConnected(peer);
         receiver().connected(peer);
     }
 
@@ -251,78 +251,78 @@ public final class GrpcRaftTransport implements RaftTransport {
             return;
         }
         if (processGone) {
-            watch.peerGone(peer);
+            livenessMonitor.onPeerDied(peer);
         }
         receiver().disconnected(peer);
     }
 
-    private void begins(int peer, Incoming stream, Optional<PeerInfo> info) {
-        boolean known = named.containsKey(peer) || incoming.containsKey(peer);
-        if (!known && incoming.size() >= named.size() + STRANGERS_MAX) {
+    private void onStreamOpened(int peer, IncomingStream stream, Optional<RaftPeerInfo> info) {
+        boolean known = voterAddresses.containsKey(peer) || incoming.containsKey(peer);
+        if (!known && incoming.size() >= voterAddresses.size() + MAX_NON_VOTER_PEERS) {
             return;
         }
         incoming.put(peer, stream);
-        if (info.isPresent() && receiver != null && reachable(peer, info.get().address())) {
-            heard.put(peer, info.get());
+        if (info.isPresent() && receiver != null && isValidAddress(peer, info.get().address())) {
+            advertised.put(peer, info.get());
             relink(peer);
         }
     }
 
     /** What cannot be an address is neither used nor written down, whoever says it is his. */
-    private static boolean reachable(int peer, Address address) {
-        Optional<String> flaw = Names.flaw(address.host(), address.port());
-        flaw.ifPresent(why -> LOG.warn(
+    private static boolean isValidAddress(int peer, ControllerEndpoint address) {
+        Optional<String> problem = Names.flaw(address.host(), address.port());
+        problem.ifPresent(reason -> LOG.warn(
                 "Controller {} says it is at {}, where nobody can answer it: {}. Correct its advertised.listeners.",
                 peer,
                 address,
-                why));
-        return flaw.isEmpty();
+                reason));
+        return problem.isEmpty();
     }
 
-    private void ends(int peer, Incoming stream) {
+    private void onStreamClosed(int peer, IncomingStream stream) {
         // An old stream's late end says nothing about the new one.
         if (incoming.remove(peer, stream)) {
-            heard.remove(peer);
+            advertised.remove(peer);
             disconnected(peer, false);
         }
     }
 
     /** A stream another controller opened to us. */
-    Incoming incoming() {
-        return new Incoming();
+    IncomingStream stream() {
+        return new IncomingStream();
     }
 
     /** Thread-safe as gRPC calls it: one call at a time. */
-    final class Incoming {
+    final class IncomingStream {
         private int peer = -1;
 
-        void heardFrom(int from, Optional<PeerInfo> info) {
+        void identify(int from, Optional<RaftPeerInfo> info) {
             if (peer == -1) {
                 peer = from;
-                shard.execute(() -> begins(from, this, info));
+                shard.execute(() -> onStreamOpened(from, this, info));
             }
         }
 
         void received(int from, RaftMessage message) {
-            @Nullable Receiver ear = receiver;
-            if (ear != null) {
-                ear.received(from, message);
+            @Nullable Receiver messageReceiver = receiver;
+            if (messageReceiver != null) {
+                messageReceiver.received(from, message);
             } else {
-                shard.execute(() -> laterReceived(from, message));
+                shard.execute(() -> receivedDeferred(from, message));
             }
         }
 
-        private void laterReceived(int from, RaftMessage message) {
-            @Nullable Receiver ear = receiver;
-            if (ear != null) {
-                ear.received(from, message);
+        private void receivedDeferred(int from, RaftMessage message) {
+            @Nullable Receiver messageReceiver = receiver;
+            if (messageReceiver != null) {
+                messageReceiver.received(from, message);
             }
         }
 
         void ended() {
             int ended = peer;
             if (ended != -1) {
-                shard.execute(() -> ends(ended, this));
+                shard.execute(() -> onStreamClosed(ended, this));
             }
         }
     }

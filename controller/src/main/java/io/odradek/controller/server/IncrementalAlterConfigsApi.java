@@ -13,9 +13,9 @@ import java.util.List;
 final class IncrementalAlterConfigsApi {
     private IncrementalAlterConfigsApi() {}
 
-    static Forwarding.Call<List<AlterConfigs.Result>> call(
+    static ForwardedRequestHandler.Call<List<AlterConfigs.Result>> call(
             IncrementalAlterConfigsRequest request, PolicyVerdicts policies) {
-        ConfigResources resources = new ConfigResources();
+        AlterConfigsResources resources = new AlterConfigsResources();
         for (var resource : request.resources()) {
             resources.add(
                     resource.resourceType(),
@@ -24,7 +24,7 @@ final class IncrementalAlterConfigsApi {
                             .map(IncrementalAlterConfigsApi::operation)
                             .toList());
         }
-        return new Forwarding.Call<>(
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.alterConfigs(
                         new AlterConfigs(resources.items(), false, request.validateOnly()), policies),
                 results -> IncrementalAlterConfigsResponse.builder()

@@ -20,33 +20,33 @@ final class ListReassignmentsApi {
     private ListReassignmentsApi() {}
 
     static ListPartitionReassignmentsResponse response(ClusterImage image, ListPartitionReassignmentsRequest request) {
-        List<OngoingTopicReassignment> moving = new ArrayList<>();
-        @Nullable List<ListPartitionReassignmentsTopics> asked = request.topics();
-        if (asked == null) {
-            image.topics().values().forEach(t -> add(moving, t, t.partitions()));
-            return response(moving);
+        List<OngoingTopicReassignment> ongoing = new ArrayList<>();
+        @Nullable List<ListPartitionReassignmentsTopics> requested = request.topics();
+        if (requested == null) {
+            image.topics().values().forEach(t -> add(ongoing, t, t.partitions()));
+            return response(ongoing);
         }
-        for (ListPartitionReassignmentsTopics topic : asked) {
+        for (ListPartitionReassignmentsTopics topic : requested) {
             image.topic(topic.name())
                     .ifPresent(t -> add(
-                            moving,
+                            ongoing,
                             t,
                             t.partitions().stream()
-                                    .filter(p -> isAsked(topic, p))
+                                    .filter(p -> isRequested(topic, p))
                                     .toList()));
         }
-        return response(moving);
+        return response(ongoing);
     }
 
-    private static boolean isAsked(ListPartitionReassignmentsTopics topic, PartitionImage one) {
-        return topic.partitionIndexes().contains(one.partition());
+    private static boolean isRequested(ListPartitionReassignmentsTopics topic, PartitionImage partition) {
+        return topic.partitionIndexes().contains(partition.partition());
     }
 
-    private static ListPartitionReassignmentsResponse response(List<OngoingTopicReassignment> moving) {
-        return ListPartitionReassignmentsResponse.builder().topics(moving).build();
+    private static ListPartitionReassignmentsResponse response(List<OngoingTopicReassignment> ongoing) {
+        return ListPartitionReassignmentsResponse.builder().topics(ongoing).build();
     }
 
-    private static void add(List<OngoingTopicReassignment> moving, TopicImage topic, List<PartitionImage> partitions) {
+    private static void add(List<OngoingTopicReassignment> ongoing, TopicImage topic, List<PartitionImage> partitions) {
         List<OngoingPartitionReassignment> found = new ArrayList<>();
         for (PartitionImage p : partitions) {
             if (!p.addingReplicas().isEmpty() || !p.removingReplicas().isEmpty()) {
@@ -55,7 +55,7 @@ final class ListReassignmentsApi {
             }
         }
         if (!found.isEmpty()) {
-            moving.add(new OngoingTopicReassignment(topic.name(), found));
+            ongoing.add(new OngoingTopicReassignment(topic.name(), found));
         }
     }
 }

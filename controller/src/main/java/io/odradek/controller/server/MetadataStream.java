@@ -3,20 +3,20 @@ package io.odradek.controller.server;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.odradek.controller.runtime.ControllerLoop;
-import io.odradek.controller.runtime.Subscriber;
+import io.odradek.controller.runtime.MetadataSubscriber;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
 
 /** One reader of the metadata log. Confined to the controller's shard. */
-final class MetadataStream implements Subscriber {
+final class MetadataStream implements MetadataSubscriber {
     private final ControllerLoop loop;
-    private final ControllerAddresses controllers;
+    private final ControllerRedirects controllers;
     private final ServerCallStreamObserver<MetadataUpdate> out;
     private boolean ended;
 
     private MetadataStream(
-            ControllerLoop loop, ControllerAddresses controllers, ServerCallStreamObserver<MetadataUpdate> out) {
+            ControllerLoop loop, ControllerRedirects controllers, ServerCallStreamObserver<MetadataUpdate> out) {
         this.loop = loop;
         this.controllers = controllers;
         this.out = out;
@@ -25,7 +25,7 @@ final class MetadataStream implements Subscriber {
     static void open(
             Shard shard,
             ControllerLoop loop,
-            ControllerAddresses controllers,
+            ControllerRedirects controllers,
             MetadataRequest request,
             ServerCallStreamObserver<MetadataUpdate> out) {
         MetadataStream stream = new MetadataStream(loop, controllers, out);

@@ -2,9 +2,9 @@ package io.odradek.controller.server;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.config.QuotaKeys;
-import io.odradek.controller.image.quota.Accounts;
-import io.odradek.controller.image.quota.Limits;
-import io.odradek.controller.image.quota.Quota;
+import io.odradek.controller.image.quota.QuotaTrackers;
+import io.odradek.controller.image.quota.ClientQuotaLimits;
+import io.odradek.controller.image.quota.QuotaType;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.codec.Response;
@@ -21,7 +21,7 @@ final class MutationQuota {
 
     private final Shard shard;
     private final ControllerLoop loop;
-    private final Accounts accounts;
+    private final QuotaTrackers trackers;
 
     /**
      * A request that changes topics.
@@ -29,27 +29,27 @@ final class MutationQuota {
      * @param strictSince versions in which clients know that they are refused for it; older ones only wait
      * @param partitions how many it creates or deletes
      */
-    record Mutation(int strictSince, ToIntFunction<ClusterImage> partitions, Supplier<Response> refusal) {}
+    record Mutation(int strictSince, ToIntFunction<ClusterImage> partitions, Supplier<Response> rejection) {}
 
     MutationQuota(Shard shard, ControllerLoop loop) {
         this.shard = shard;
         this.loop = loop;
         Map<String, String> configs = loop.settings().staticConfigs();
-        this.accounts = new Accounts(
+        this.trackers = new QuotaTrackers(
                 QuotaKeys.CONTROLLER_WINDOWS.in(configs),
                 TimeUnit.SECONDS.toNanos(QuotaKeys.CONTROLLER_WINDOW_SECONDS.in(configs)));
     }
 
     /** Counts them, and returns for how many milliseconds the client has to wait. */
-    int take(ForwardRequest request, int partitions) {
+    int record(ForwardRequest request, int partitions) {
         if (request.getInternal()) {
             return 0;
         }
-        Limits limits = new Limits(loop.committed().access().quotas());
-        Limits.@Nullable Limit limit = limits.find(Quota.MUTATIONS, request.getPrincipal(), request.getClientId());
-        return limit == null
+        ClientQuotaLimits clientQuotaLimits = new ClientQuotaLimits(loop.committed().access().quotas());
+        ClientQuotaLimits.@Nullable QuotaLimit quotaLimit = clientQuotaLimits.find(QuotaType.MUTATIONS, request.getPrincipal(), request.getClientId());
+        return quotaLimit == null
                 ? 0
                 : (int) TimeUnit.NANOSECONDS.toMillis(
-                        accounts.take(Quota.MUTATIONS, limit, partitions, shard.nanoTime()));
+                        trackers.record(QuotaType.MUTATIONS, quotaLimit, partitions, shard.nanoTime()));
     }
 }

@@ -1,9 +1,9 @@
 package io.odradek.controller.server;
 
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.runtime.Answer;
+import io.odradek.controller.runtime.CommandResult;
 import io.odradek.controller.runtime.ControllerLoop;
-import io.odradek.controller.server.Forwarding.Call;
+import io.odradek.controller.server.ForwardedRequestHandler.Call;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.Decision;
 import io.odradek.controller.state.PolicyVerdicts;
@@ -61,7 +61,7 @@ final class PolicyGate {
             ForwardRequest request,
             Function<PolicyVerdicts, Call<R>> callWith,
             Consumer<Call<R>> proceed,
-            Consumer<Answer<Response>> unavailable) {
+            Consumer<CommandResult<Response>> unavailable) {
         if (topicPolicy == null && configPolicy == null) {
             proceed.accept(callWith.apply(PolicyVerdicts.withoutPolicies()));
             return;
@@ -100,7 +100,7 @@ final class PolicyGate {
         private final List<Runnable> waiting = new ArrayList<>();
 
         /** Whether any item lacked a verdict; then {@code next} runs once the plug-in has returned. */
-        <T> boolean ask(@Nullable PolicyPlugin<T> policy, PolicyVerdicts.Verdicts<T> known, Runnable next) {
+        <T> boolean requestVerdicts(@Nullable PolicyPlugin<T> policy, PolicyVerdicts.Verdicts<T> known, Runnable next) {
             List<T> items = known.pending();
             if (policy == null || items.isEmpty()) {
                 return false;
@@ -124,9 +124,9 @@ final class PolicyGate {
         private final Call<R> call;
         private final Review review;
         private final Consumer<Call<R>> proceed;
-        private final Consumer<Answer<Response>> unavailable;
+        private final Consumer<CommandResult<Response>> unavailable;
 
-        Attempt(Call<R> call, Review review, Consumer<Call<R>> proceed, Consumer<Answer<Response>> unavailable) {
+        Attempt(Call<R> call, Review review, Consumer<Call<R>> proceed, Consumer<CommandResult<Response>> unavailable) {
             this.call = call;
             this.review = review;
             this.proceed = proceed;
@@ -140,14 +140,14 @@ final class PolicyGate {
             }
             Command<R> withoutRecords = (state, now, next) ->
                     Decision.reply(call.command().decide(state, now, next).reply());
-            loop.submit(withoutRecords, answer -> {
-                if (!(answer instanceof Answer.Done)) {
-                    unavailable.accept(answer.map(call.encode()));
+            loop.submit(withoutRecords, result -> {
+                if (!(result instanceof CommandResult.Done)) {
+                    unavailable.accept(result.map(call.encode()));
                     return;
                 }
                 Runnable next = () -> dryRun(runsLeft - 1);
-                if (!review.ask(configPolicy, review.verdicts.configs(), next)
-                        && !review.ask(topicPolicy, review.verdicts.topics(), next)) {
+                if (!review.requestVerdicts(configPolicy, review.verdicts.configs(), next)
+                        && !review.requestVerdicts(topicPolicy, review.verdicts.topics(), next)) {
                     proceed.accept(call);
                 }
             });

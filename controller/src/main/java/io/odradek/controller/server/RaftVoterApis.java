@@ -28,31 +28,31 @@ import org.jspecify.annotations.Nullable;
 record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerName) {
 
     /** What a client is told: a response, or that another controller must be asked. */
-    sealed interface Answer {
-        record Reply(Response response) implements Answer {}
+    sealed interface VoterChangeResult {
+        record Reply(Response response) implements VoterChangeResult {}
 
-        record NotLeader(int leaderId, int term) implements Answer {}
+        record NotLeader(int leaderId, int term) implements VoterChangeResult {}
     }
 
     /**
-     * @param again it may have been done when it was asked before, by a controller that leads no
+     * @param isRetry it may have been done when it was asked before, by a controller that leads no
      *     more: whoever finds his voter there is told that it was added
      */
-    void add(AddRaftVoterRequest request, boolean again, Consumer<Answer> done) {
-        Consumer<Problem> refuse = p -> done.accept(new Answer.Reply(p.as(RaftVoterApis::added)));
-        Optional<Problem> wrong = wrongCluster(request.clusterId());
+    void add(AddRaftVoterRequest request, boolean isRetry, Consumer<VoterChangeResult> done) {
+        Consumer<Problem> reject = p -> done.accept(new VoterChangeResult.Reply(p.as(RaftVoterApis::added)));
+        Optional<Problem> clusterMismatch = wrongCluster(request.clusterId());
         Optional<AddRaftVoterRequest.Listener> listener = request.listeners().stream()
                 .filter(l -> l.name().equalsIgnoreCase(listenerName))
                 .findFirst();
-        if (wrong.isPresent()) {
-            refuse.accept(wrong.get());
+        if (clusterMismatch.isPresent()) {
+            reject.accept(clusterMismatch.get());
         } else if (KafkaUuid.isReserved(request.voterDirectoryId())) {
-            refuse.accept(new Problem(
+            reject.accept(new Problem(
                     ErrorCode.INVALID_REQUEST,
                     "Controller %d cannot be added without its directory id: it is in its meta.properties."
                             .formatted(request.voterId())));
         } else if (listener.isEmpty()) {
-            refuse.accept(new Problem(
+            reject.accept(new Problem(
                     ErrorCode.INVALID_REQUEST,
                     "Controller %d was given no address for the controllers' listener %s, only for %s."
                             .formatted(
@@ -62,7 +62,7 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
                                             .map(AddRaftVoterRequest.Listener::name)
                                             .toList())));
         } else if (Names.flaw(listener.get().host(), listener.get().port()).isPresent()) {
-            refuse.accept(new Problem(
+            reject.accept(new Problem(
                     ErrorCode.INVALID_REQUEST,
                     "Controller %d cannot be reached: %s. Correct its advertised.listeners."
                             .formatted(
@@ -79,8 +79,8 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
                     listener.get().port());
             change(
                     new VoterChange.Add(voter),
-                    again && isVoter(voter.id(), voter.directoryId()),
-                    shown(voter.id(), voter.directoryId()),
+                    isRetry && isVoter(voter.id(), voter.directoryId()),
+                    describe(voter.id(), voter.directoryId()),
                     request.timeoutMs(),
                     RaftVoterApis::added,
                     done);
@@ -88,16 +88,16 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
     }
 
     /** As {@link #add}: whoever asks again and finds his voter gone is told that it was removed. */
-    void remove(RemoveRaftVoterRequest request, boolean again, Consumer<Answer> done) {
-        Optional<Problem> wrong = wrongCluster(request.clusterId());
-        if (wrong.isPresent()) {
-            done.accept(new Answer.Reply(wrong.get().as(RaftVoterApis::removed)));
+    void remove(RemoveRaftVoterRequest request, boolean isRetry, Consumer<VoterChangeResult> done) {
+        Optional<Problem> clusterMismatch = wrongCluster(request.clusterId());
+        if (clusterMismatch.isPresent()) {
+            done.accept(new VoterChangeResult.Reply(clusterMismatch.get().as(RaftVoterApis::removed)));
             return;
         }
         change(
                 new VoterChange.Remove(request.voterId(), request.voterDirectoryId()),
-                again && !isVoter(request.voterId(), request.voterDirectoryId()),
-                shown(request.voterId(), request.voterDirectoryId()),
+                isRetry && !isVoter(request.voterId(), request.voterDirectoryId()),
+                describe(request.voterId(), request.voterDirectoryId()),
                 0,
                 RaftVoterApis::removed,
                 done);
@@ -118,11 +118,11 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         }
     }
 
-    private Optional<Problem> wrongCluster(@Nullable String named) {
-        return named == null || named.equals(clusterId)
+    private Optional<Problem> wrongCluster(@Nullable String requestedClusterId) {
+        return requestedClusterId == null || requestedClusterId.equals(clusterId)
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        ErrorCode.INCONSISTENT_CLUSTER_ID, "This is cluster %s, not %s.".formatted(clusterId, named)));
+                        ErrorCode.INCONSISTENT_CLUSTER_ID, "This is cluster %s, not %s.".formatted(clusterId, requestedClusterId)));
     }
 
     private boolean isVoter(int id, UUID directoryId) {
@@ -131,20 +131,20 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
     }
 
     /**
-     * @param isDone by an earlier asking; raft says whether this node may tell
+     * @param alreadyApplied by an earlier asking; raft says whether this node may tell
      * @param timeoutMs after which the client does not wait any more; 0: as long as raft takes
      */
     private void change(
             VoterChange change,
-            boolean isDone,
+            boolean alreadyApplied,
             String voter,
             int timeoutMs,
             BiFunction<Short, @Nullable String, Response> encode,
-            Consumer<Answer> done) {
-        Once once = new Once(done);
+            Consumer<VoterChangeResult> done) {
+        RespondOnce respondOnce = new RespondOnce(done);
         if (timeoutMs > 0) {
             shard.schedule(
-                    () -> once.accept(new Answer.Reply(encode.apply(
+                    () -> respondOnce.accept(new VoterChangeResult.Reply(encode.apply(
                             ErrorCode.REQUEST_TIMED_OUT.code(),
                             "%s was not added within %d ms; it may still be. kafka-metadata-quorum.sh describe --replication shows how far it is."
                                     .formatted(voter, timeoutMs)))),
@@ -152,32 +152,32 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         }
         raft.changeVoters(
                 change,
-                outcome -> once.accept(
+                outcome -> respondOnce.accept(
                         switch (outcome) {
                             case VoterChange.Outcome.Done _ ->
-                                new Answer.Reply(encode.apply(ErrorCode.NONE.code(), null));
+                                new VoterChangeResult.Reply(encode.apply(ErrorCode.NONE.code(), null));
                             case VoterChange.Outcome.NotLeader(int leader, int term) ->
-                                new Answer.NotLeader(leader, term);
+                                new VoterChangeResult.NotLeader(leader, term);
                             case VoterChange.Outcome.Refused(VoterChange.Reason reason, String message) ->
-                                new Answer.Reply(
-                                        isDone && tellsThatItIs(reason)
+                                new VoterChangeResult.Reply(
+                                        alreadyApplied && confirmsApplied(reason)
                                                 ? encode.apply(ErrorCode.NONE.code(), null)
-                                                : refusal(reason, message, voter)
+                                                : toProblem(reason, message, voter)
                                                         .as(encode));
                             case VoterChange.Outcome.Unknown() ->
-                                new Answer.Reply(
+                                new VoterChangeResult.Reply(
                                         encode.apply(
                                                 ErrorCode.REQUEST_TIMED_OUT.code(),
                                                 "The active controller changed before it was certain; kafka-metadata-quorum.sh describe --status shows who votes now."));
                         }));
     }
 
-    private static boolean tellsThatItIs(VoterChange.Reason reason) {
+    private static boolean confirmsApplied(VoterChange.Reason reason) {
         return reason == VoterChange.Reason.DUPLICATE || reason == VoterChange.Reason.NOT_FOUND;
     }
 
     /** Errors as Apache's, and where a sentence of its is known, that too. */
-    private Problem refusal(VoterChange.Reason reason, String message, String voter) {
+    private Problem toProblem(VoterChange.Reason reason, String message, String voter) {
         return switch (reason) {
             case STATIC -> new Problem(ErrorCode.UNSUPPORTED_VERSION, message);
             case IN_PROGRESS, NOT_READY -> new Problem(ErrorCode.REQUEST_TIMED_OUT, message);
@@ -202,28 +202,28 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
 
     private String voters() {
         return raft.status().voters().stream()
-                .map(v -> shown(v.id(), v.directoryId()))
+                .map(v -> describe(v.id(), v.directoryId()))
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
-    private static String shown(int id, UUID directoryId) {
+    private static String describe(int id, UUID directoryId) {
         return "ReplicaKey(id=%d, directoryId=%s)".formatted(id, KafkaUuid.print(directoryId));
     }
 
     /** Answers once. Confined to the raft shard. */
-    private static final class Once implements Consumer<Answer> {
-        private final Consumer<Answer> done;
-        private boolean told;
+    private static final class RespondOnce implements Consumer<VoterChangeResult> {
+        private final Consumer<VoterChangeResult> done;
+        private boolean responded;
 
-        Once(Consumer<Answer> done) {
+        RespondOnce(Consumer<VoterChangeResult> done) {
             this.done = done;
         }
 
         @Override
-        public void accept(Answer answer) {
-            if (!told) {
-                told = true;
-                done.accept(answer);
+        public void accept(VoterChangeResult result) {
+            if (!responded) {
+                responded = true;
+                done.accept(result);
             }
         }
     }

@@ -34,60 +34,60 @@ public final class TcpLivenessProbe implements LivenessProbe {
     }
 
     @Override
-    public void probe(BrokerImage broker, Consumer<Verdict> answer) {
-        blocking.execute(() -> answer.accept(probe(broker)));
+    public void probe(BrokerImage broker, Consumer<Verdict> callback) {
+        blocking.execute(() -> callback.accept(probe(broker)));
     }
 
     private static Verdict probe(BrokerImage broker) {
         Verdict verdict = Verdict.REFUSED;
         for (BrokerImage.Endpoint endpoint : broker.endpoints()) {
-            Verdict one = knock(endpoint.host(), endpoint.port());
-            if (one == Verdict.ANSWERED) {
-                return one;
+            Verdict result = tryConnect(endpoint.host(), endpoint.port());
+            if (result == Verdict.ACCEPTED) {
+                return result;
             }
-            if (one == Verdict.SILENT) {
-                verdict = Verdict.SILENT;
+            if (result == Verdict.UNKNOWN) {
+                verdict = Verdict.UNKNOWN;
             }
         }
         return verdict;
     }
 
     /** At every address the name has; gone is who refuses at all of them. */
-    private static Verdict knock(String host, int port) {
+    private static Verdict tryConnect(String host, int port) {
         if (Names.flaw(host, port).isPresent()) {
-            return Verdict.SILENT;
+            return Verdict.UNKNOWN;
         }
         List<InetAddress> addresses;
         try {
             addresses = Names.SHARED.find(host).soon().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            return Verdict.SILENT;
+            return Verdict.UNKNOWN;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Verdict.SILENT;
+            return Verdict.UNKNOWN;
         }
         Verdict verdict = Verdict.REFUSED;
         for (InetAddress address : addresses) {
-            Verdict one = knock(address, port);
-            if (one == Verdict.ANSWERED) {
-                return one;
+            Verdict result = tryConnect(address, port);
+            if (result == Verdict.ACCEPTED) {
+                return result;
             }
-            if (one == Verdict.SILENT) {
-                verdict = one;
+            if (result == Verdict.UNKNOWN) {
+                verdict = result;
             }
         }
         return verdict;
     }
 
-    private static Verdict knock(InetAddress address, int port) {
+    private static Verdict tryConnect(InetAddress address, int port) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(address, port), TIMEOUT_MS);
-            return Verdict.ANSWERED;
+            return Verdict.ACCEPTED;
         } catch (ConnectException e) {
             // Whatever it says, in the system's language: silence and lost routes are other types.
             return Verdict.REFUSED;
         } catch (IOException e) {
-            return Verdict.SILENT;
+            return Verdict.UNKNOWN;
         }
     }
 }

@@ -9,8 +9,8 @@ import io.odradek.wire.message.UnregisterBrokerResponse;
 final class UnregisterBrokerApi {
     private UnregisterBrokerApi() {}
 
-    static Forwarding.Call<ApiError> call(UnregisterBrokerRequest request) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<ApiError> call(UnregisterBrokerRequest request) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.unregisterBroker(new UnregisterBroker(request.brokerId())),
                 error -> new UnregisterBrokerResponse(0, error.code().code(), error.messageOrNull()));
     }

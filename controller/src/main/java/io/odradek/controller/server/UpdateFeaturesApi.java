@@ -12,8 +12,8 @@ import java.util.List;
 final class UpdateFeaturesApi {
     private UpdateFeaturesApi() {}
 
-    static Forwarding.Call<ApiError> call(UpdateFeaturesRequest request, short version) {
-        return new Forwarding.Call<>(
+    static ForwardedRequestHandler.Call<ApiError> call(UpdateFeaturesRequest request, short version) {
+        return new ForwardedRequestHandler.Call<>(
                 ControllerState.updateFeatures(new UpdateFeatures(
                         request.featureUpdates().stream()
                                 .map(f -> new UpdateFeatures.Item(

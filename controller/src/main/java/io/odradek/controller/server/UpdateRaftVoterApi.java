@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A voter's new address, said by request (KIP-853). Our own voters need not ask: {@link
- * VoterUpkeep} writes down what they say of themselves, and does so again where a request says
+ * VoterSetReconciler} writes down what they say of themselves, and does so again where a request says
  * something else of a voter that is there. Only controllers answer it; a broker neither advertises
  * it nor passes it on. The response has no place for a sentence, so the log gets it. Confined to
  * the raft shard.
@@ -33,9 +33,9 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
         Optional<Listener> listener = request.listeners().stream()
                 .filter(l -> l.name().equalsIgnoreCase(listenerName))
                 .findFirst();
-        Optional<ErrorCode> wrong = refusal(request, status, listener.isPresent());
-        if (wrong.isPresent() || listener.isEmpty()) {
-            done.accept(answer(wrong.orElse(ErrorCode.INVALID_REQUEST)));
+        Optional<ErrorCode> error = validate(request, status, listener.isPresent());
+        if (error.isPresent() || listener.isEmpty()) {
+            done.accept(response(error.orElse(ErrorCode.INVALID_REQUEST)));
             return;
         }
         raft.changeVoters(
@@ -44,11 +44,11 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
                         request.voterDirectoryId(),
                         listener.get().host(),
                         listener.get().port())),
-                outcome -> done.accept(answer(error(request.voterId(), outcome))));
+                outcome -> done.accept(response(toErrorCode(request.voterId(), outcome))));
     }
 
     /** What is wrong with the request before raft is asked, in the order in which it matters. */
-    private Optional<ErrorCode> refusal(UpdateRaftVoterRequest request, RaftStatus status, boolean hasListener) {
+    private Optional<ErrorCode> validate(UpdateRaftVoterRequest request, RaftStatus status, boolean hasListener) {
         var supported = request.kRaftVersionFeature();
         if (request.clusterId() != null && !request.clusterId().equals(clusterId)) {
             return Optional.of(ErrorCode.INCONSISTENT_CLUSTER_ID);
@@ -86,7 +86,7 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
         return Optional.empty();
     }
 
-    private static ErrorCode error(int voter, VoterChange.Outcome outcome) {
+    private static ErrorCode toErrorCode(int voter, VoterChange.Outcome outcome) {
         return switch (outcome) {
             case VoterChange.Outcome.Done _ -> ErrorCode.NONE;
             case VoterChange.Outcome.NotLeader _ -> ErrorCode.NOT_LEADER_OR_FOLLOWER;
@@ -104,7 +104,7 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
     }
 
     /** With who leads now, that a refused voter knows where to ask. */
-    private UpdateRaftVoterResponse answer(ErrorCode error) {
+    private UpdateRaftVoterResponse response(ErrorCode error) {
         RaftStatus status = raft.status();
         Optional<Voter> leader = status.voters().stream()
                 .filter(v -> v.id() == status.leaderId())

@@ -5,12 +5,12 @@ import io.odradek.controller.image.config.AddressLimit;
 import io.odradek.controller.image.config.ClientMetricsKeys;
 import io.odradek.controller.image.config.ConfigKey;
 import io.odradek.controller.image.config.ConfigType;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.TopicKeys;
 import io.odradek.controller.image.config.ValueRule;
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -45,44 +45,44 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
 
     public record Result(ConfigResource resource, ApiError error) {}
 
-    Decision<List<Result>> decide(View view, PolicyVerdicts policies) {
-        Draft draft = new Draft(view.image());
+    Decision<List<Result>> decide(CommandContext context, PolicyVerdicts policies) {
+        DraftBatch draftBatch = new DraftBatch(context.image());
         Set<ConfigResource> seen = new HashSet<>();
         List<Result> results = new ArrayList<>();
         for (Item item : resources) {
             try {
                 if (!seen.add(item.resource())) {
-                    throw new Refusal(
+                    throw new ItemRejectedException(
                             ErrorCode.INVALID_REQUEST,
                             "Resource '" + item.resource().name() + "' is named twice.");
                 }
-                draft.addAll(alter(view, draft, item, policies));
+                draftBatch.addAll(alter(context, draftBatch, item, policies));
                 results.add(new Result(item.resource(), ApiError.NONE));
-            } catch (Refusal refusal) {
-                results.add(new Result(item.resource(), refusal.error()));
+            } catch (ItemRejectedException rejection) {
+                results.add(new Result(item.resource(), rejection.error()));
             }
         }
-        draft.addAll(EligibleLeaders.afterConfigChange(view, draft.image()));
-        return validateOnly ? Decision.reply(results) : Decision.of(draft.records(), results);
+        draftBatch.addAll(EligibleLeaders.afterConfigChange(context, draftBatch.image()));
+        return validateOnly ? Decision.reply(results) : Decision.of(draftBatch.records(), results);
     }
 
-    private List<MetadataRecord> alter(View view, Draft draft, Item item, PolicyVerdicts policies) throws Refusal {
+    private List<MetadataRecord> alter(CommandContext context, DraftBatch draftBatch, Item item, PolicyVerdicts policies) throws ItemRejectedException {
         ConfigResource resource = item.resource();
-        Map<String, String> before = draft.image().configsOf(resource);
+        Map<String, String> before = draftBatch.image().configsOf(resource);
         Map<String, String> after = replaceAll ? new HashMap<>() : new HashMap<>(before);
         Set<String> keys = new HashSet<>();
         for (Operation operation : item.operations()) {
             if (!keys.add(operation.key())) {
-                throw new Refusal(
+                throw new ItemRejectedException(
                         ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " is named twice for one resource.");
             }
             if (operation.value() == null && operation.kind() != Kind.DELETE) {
-                throw new Refusal(ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " has no value.");
+                throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " has no value.");
             }
         }
-        exists(view, resource);
+        requireExists(context, resource);
         for (Operation operation : item.operations()) {
-            apply(view, resource, operation, after);
+            apply(context, resource, operation, after);
         }
         switch (resource.type()) {
             case TOPIC -> ConfigRules.validateTopic(resource.name(), after);
@@ -93,10 +93,10 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                     ConfigRules.validateBroker(resource.name(), key, after.get(key));
                 }
                 if (touched.stream().anyMatch(key -> key.startsWith(NetKeys.CONNECTIONS_PER_IP.name()))) {
-                    refuseLockout(view, draft, resource, after);
+                    rejectLockout(context, draftBatch, resource, after);
                 }
             }
-            case GROUP -> ConfigRules.validateGroup(after, view.settings().staticConfigs());
+            case GROUP -> ConfigRules.validateGroup(after, context.settings().staticConfigs());
             case CLIENT_METRICS -> {}
         }
         policies.check(resource, changed(resource, keys, before, after));
@@ -106,7 +106,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         for (String key : all) {
             @Nullable String value = after.get(key);
             if (value == null ? before.containsKey(key) : !value.equals(before.get(key))) {
-                records.add(Records.config(resource, key, value));
+                records.add(MetadataRecords.config(resource, key, value));
             }
         }
         return records;
@@ -128,11 +128,11 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
     }
 
     /** A limit of 0 for every address would also shut out the administrator who could undo it. */
-    private static void refuseLockout(View view, Draft draft, ConfigResource broker, Map<String, String> after)
-            throws Refusal {
-        Map<String, String> effective = new HashMap<>(view.settings().staticConfigs());
+    private static void rejectLockout(CommandContext context, DraftBatch draftBatch, ConfigResource broker, Map<String, String> after)
+            throws ItemRejectedException {
+        Map<String, String> effective = new HashMap<>(context.settings().staticConfigs());
         if (!broker.name().isEmpty()) {
-            effective.putAll(draft.image().configsOf(ConfigResource.brokerDefault()));
+            effective.putAll(draftBatch.image().configsOf(ConfigResource.brokerDefault()));
         }
         effective.putAll(after);
         Optional<String> lockout = AddressLimit.lockout(effective);
@@ -141,31 +141,31 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         }
     }
 
-    private static void exists(View view, ConfigResource resource) throws Refusal {
+    private static void requireExists(CommandContext context, ConfigResource resource) throws ItemRejectedException {
         switch (resource.type()) {
             case TOPIC -> {
                 if (resource.name().isEmpty()) {
-                    throw new Refusal(ErrorCode.INVALID_REQUEST, "A topic resource needs the name of a topic.");
+                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "A topic resource needs the name of a topic.");
                 }
-                if (view.image().topic(resource.name()).isEmpty()) {
-                    throw new Refusal(
+                if (context.image().topic(resource.name()).isEmpty()) {
+                    throw new ItemRejectedException(
                             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + resource.name() + "' does not exist.");
                 }
             }
             case BROKER -> {
                 if (!resource.name().isEmpty() && !resource.name().matches("\\d{1,9}")) {
-                    throw new Refusal(
+                    throw new ItemRejectedException(
                             ErrorCode.INVALID_REQUEST, "A broker is named by its id, not '" + resource.name() + "'.");
                 }
                 if (!resource.name().isEmpty()
-                        && !view.image().brokers().containsKey(Integer.parseInt(resource.name()))) {
-                    throw new Refusal(
+                        && !context.image().brokers().containsKey(Integer.parseInt(resource.name()))) {
+                    throw new ItemRejectedException(
                             ErrorCode.INVALID_REQUEST, "There is no broker " + resource.name() + " in this cluster.");
                 }
             }
             case GROUP, CLIENT_METRICS -> { // They may be configured before they are there.
                 if (resource.name().isEmpty()) {
-                    throw new Refusal(
+                    throw new ItemRejectedException(
                             ErrorCode.INVALID_REQUEST,
                             resource.type() == ConfigResource.Type.GROUP
                                     ? "Default group resources are not allowed: name a group."
@@ -175,8 +175,8 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         }
     }
 
-    private static void apply(View view, ConfigResource resource, Operation operation, Map<String, String> configs)
-            throws Refusal {
+    private static void apply(CommandContext context, ConfigResource resource, Operation operation, Map<String, String> configs)
+            throws ItemRejectedException {
         String name = operation.key();
         if (operation.kind() == Kind.DELETE) {
             configs.remove(name);
@@ -184,11 +184,11 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         }
         ConfigKey<?> key = switch (resource.type()) {
             case TOPIC -> ConfigRules.topicKey(name);
-            case GROUP -> ConfigRules.key("group", name, GroupOwnKeys.all());
+            case GROUP -> ConfigRules.key("group", name, PerGroupKeys.all());
             case CLIENT_METRICS -> ConfigRules.key("client metrics", name, ClientMetricsKeys.all());
             case BROKER -> ConfigRules.brokerKey(name);
         };
-        String value = ConfigRules.normal(key, operation.value());
+        String value = ConfigRules.normalize(key, operation.value());
         if (operation.kind() == Kind.SET) {
             configs.put(name, value);
             return;
@@ -198,24 +198,24 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                     "Can't %s to key %s because its type is not LIST: it is not a list, it can be set."
                             .formatted(operation.kind(), name));
         }
-        Set<String> items = new LinkedHashSet<>(ValueRule.parts(present(view, resource, key, configs)));
+        Set<String> items = new LinkedHashSet<>(ValueRule.parts(currentListValue(context, resource, key, configs)));
         if (operation.kind() == Kind.APPEND) {
             items.addAll(ValueRule.parts(value));
         } else {
             ValueRule.parts(value).forEach(items::remove);
         }
-        configs.put(name, ConfigRules.normal(key, String.join(",", items)));
+        configs.put(name, ConfigRules.normalize(key, String.join(",", items)));
     }
 
     /** What the parts of a list are added to or taken from. */
-    private static String present(View view, ConfigResource resource, ConfigKey<?> key, Map<String, String> configs) {
+    private static String currentListValue(CommandContext context, ConfigResource resource, ConfigKey<?> key, Map<String, String> configs) {
         @Nullable String own = configs.get(key.name());
         if (own != null) {
             return own;
         }
-        @Nullable ResourceKey<?> ofTopic = TopicKeys.all().get(key.name());
-        return resource.type() == ConfigResource.Type.TOPIC && ofTopic != null
-                ? view.configs().inForce(resource.name(), ofTopic).text()
-                : String.valueOf(view.settings().staticConfigs().getOrDefault(key.name(), key.defaultText()));
+        @Nullable ResourceKey<?> topicKey = TopicKeys.all().get(key.name());
+        return resource.type() == ConfigResource.Type.TOPIC && topicKey != null
+                ? context.configs().effectiveCandidate(resource.name(), topicKey).text()
+                : String.valueOf(context.settings().staticConfigs().getOrDefault(key.name(), key.defaultText()));
     }
 }

@@ -39,20 +39,20 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
      */
     public record Result(UUID topicId, int partition, ApiError error, PartitionImage state) {}
 
-    Decision<Reply> decide(View view) {
-        ApiError error = BrokerEpochs.check(view, brokerId, brokerEpoch);
+    Decision<Reply> decide(CommandContext context) {
+        ApiError error = BrokerEpochs.check(context, brokerId, brokerEpoch);
         if (error.isError()) {
             return Decision.reply(new Reply(error, List.of()));
         }
-        Draft draft = new Draft(view.image());
+        DraftBatch draftBatch = new DraftBatch(context.image());
         List<Result> results = new ArrayList<>(partitions.size());
         for (Item item : partitions) {
-            results.add(decide(view, draft, item));
+            results.add(decide(context, draftBatch, item));
         }
-        return Decision.of(draft.records(), new Reply(ApiError.NONE, results));
+        return Decision.of(draftBatch.records(), new Reply(ApiError.NONE, results));
     }
 
-    private static final PartitionImage NOTHING = new PartitionImage(
+    private static final PartitionImage NO_PARTITION = new PartitionImage(
             -1,
             List.of(),
             List.of(),
@@ -65,112 +65,112 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
             -1,
             false);
 
-    private Result decide(View view, Draft draft, Item item) {
+    private Result decide(CommandContext context, DraftBatch draftBatch, Item item) {
         try {
-            PartitionImage now = validate(view, draft, item);
-            String topic = draft.image().topic(item.topicId()).orElseThrow().name();
+            PartitionImage current = validate(context, draftBatch, item);
+            String topic = draftBatch.image().topic(item.topicId()).orElseThrow().name();
             PartitionEdit edit = new PartitionEdit(
-                            view, item.topicId(), now, view.configs().minInsyncReplicas(topic), view::isActive)
-                    .isr(inReplicaOrder(now, item.newIsr()));
+                            context, item.topicId(), current, context.configs().minInsyncReplicas(topic), context::isActive)
+                    .isr(inReplicaOrder(current, item.newIsr()));
             if (!item.recovering()) {
                 edit.recovered();
             }
             Optional<MetadataRecord> change = edit.record();
-            change.ifPresent(draft::add);
+            change.ifPresent(draftBatch::add);
             PartitionImage after =
-                    draft.image().partition(item.topicId(), item.partition()).orElseThrow();
-            if (after.leaderEpoch() != now.leaderEpoch()) {
+                    draftBatch.image().partition(item.topicId(), item.partition()).orElseThrow();
+            if (after.leaderEpoch() != current.leaderEpoch()) {
                 // It ended a move that the leader is no part of, or whose leavers it must forget.
-                throw new Refusal(
+                throw new ItemRejectedException(
                         ErrorCode.NEW_LEADER_ELECTED,
                         "The ISR of %s-%d is changed, and so is its leader epoch: %d."
                                 .formatted(topic, item.partition(), after.leaderEpoch()));
             }
             return new Result(item.topicId(), item.partition(), ApiError.NONE, after);
-        } catch (Refusal refusal) {
-            return new Result(item.topicId(), item.partition(), refusal.error(), NOTHING);
+        } catch (ItemRejectedException rejection) {
+            return new Result(item.topicId(), item.partition(), rejection.error(), NO_PARTITION);
         }
     }
 
     /** Whoever was in sync keeps its place; newcomers follow, as the leader named them. */
-    private static List<Integer> inReplicaOrder(PartitionImage now, List<Member> newIsr) {
+    private static List<Integer> inReplicaOrder(PartitionImage current, List<Member> newIsr) {
         List<Integer> wanted = newIsr.stream().map(Member::brokerId).toList();
-        List<Integer> ordered = new ArrayList<>(now.isr());
+        List<Integer> ordered = new ArrayList<>(current.isr());
         ordered.retainAll(wanted);
         wanted.stream().filter(id -> !ordered.contains(id)).forEach(ordered::add);
         return ordered;
     }
 
-    private PartitionImage validate(View view, Draft draft, Item item) throws Refusal {
+    private PartitionImage validate(CommandContext context, DraftBatch draftBatch, Item item) throws ItemRejectedException {
         String name = Uuids.toString(item.topicId()) + "-" + item.partition();
-        if (draft.image().topic(item.topicId()).isEmpty()) {
-            throw new Refusal(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has the id of " + name + ".");
+        if (draftBatch.image().topic(item.topicId()).isEmpty()) {
+            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has the id of " + name + ".");
         }
         @Nullable
-        PartitionImage now =
-                draft.image().partition(item.topicId(), item.partition()).orElse(null);
-        if (now == null) {
-            throw new Refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
+        PartitionImage current =
+                draftBatch.image().partition(item.topicId(), item.partition()).orElse(null);
+        if (current == null) {
+            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
         }
-        if (item.leaderEpoch() > now.leaderEpoch() || item.partitionEpoch() > now.partitionEpoch()) {
-            throw new Refusal(
+        if (item.leaderEpoch() > current.leaderEpoch() || item.partitionEpoch() > current.partitionEpoch()) {
+            throw new ItemRejectedException(
                     ErrorCode.NOT_CONTROLLER, "The leader of " + name + " knows a later state than this controller.");
         }
-        if (item.leaderEpoch() < now.leaderEpoch()) {
-            throw new Refusal(
+        if (item.leaderEpoch() < current.leaderEpoch()) {
+            throw new ItemRejectedException(
                     ErrorCode.FENCED_LEADER_EPOCH,
                     "Leader epoch %d of %s is over; it is %d now."
-                            .formatted(item.leaderEpoch(), name, now.leaderEpoch()));
+                            .formatted(item.leaderEpoch(), name, current.leaderEpoch()));
         }
-        if (now.leader() != brokerId) {
-            throw new Refusal(
+        if (current.leader() != brokerId) {
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
-                    "Broker %d does not lead %s, broker %d does.".formatted(brokerId, name, now.leader()));
+                    "Broker %d does not lead %s, broker %d does.".formatted(brokerId, name, current.leader()));
         }
-        if (item.partitionEpoch() < now.partitionEpoch()) {
-            throw new Refusal(
+        if (item.partitionEpoch() < current.partitionEpoch()) {
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_UPDATE_VERSION,
                     "Partition epoch %d of %s is outdated; it is %d now."
-                            .formatted(item.partitionEpoch(), name, now.partitionEpoch()));
+                            .formatted(item.partitionEpoch(), name, current.partitionEpoch()));
         }
-        validateMembers(view, item, name, now);
-        refuseDemoted(view, item, name, now);
-        if (item.recovering() && !now.recovering()) {
-            throw new Refusal(ErrorCode.INVALID_REQUEST, name + " has recovered and cannot go back.");
+        validateMembers(context, item, name, current);
+        rejectDemoted(context, item, name, current);
+        if (item.recovering() && !current.recovering()) {
+            throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, name + " has recovered and cannot go back.");
         }
         if (item.recovering() && item.newIsr().size() > 1) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
                     name + " is recovering from an unclean election: its ISR is its leader alone.");
         }
-        return now;
+        return current;
     }
 
-    private void validateMembers(View view, Item item, String name, PartitionImage now) throws Refusal {
+    private void validateMembers(CommandContext context, Item item, String name, PartitionImage current) throws ItemRejectedException {
         HashSet<Integer> seen = new HashSet<>();
         for (Member member : item.newIsr()) {
-            if (!seen.add(member.brokerId()) || !now.isReplica(member.brokerId())) {
-                throw new Refusal(
+            if (!seen.add(member.brokerId()) || !current.isReplica(member.brokerId())) {
+                throw new ItemRejectedException(
                         ErrorCode.INVALID_REQUEST,
                         "Broker %d is named twice for the ISR of %s or is not a replica."
                                 .formatted(member.brokerId(), name));
             }
         }
         if (!seen.contains(brokerId)) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
                     "The ISR of " + name + " cannot be without its leader, broker " + brokerId + ".");
         }
         for (Member member : item.newIsr()) {
-            @Nullable BrokerImage broker = view.image().brokers().get(member.brokerId());
-            if (broker == null || !view.isActive(member.brokerId(), now.directory(member.brokerId()))) {
-                throw new Refusal(
+            @Nullable BrokerImage broker = context.image().brokers().get(member.brokerId());
+            if (broker == null || !context.isActive(member.brokerId(), current.directory(member.brokerId()))) {
+                throw new ItemRejectedException(
                         ErrorCode.INELIGIBLE_REPLICA,
                         "Broker %d is fenced or stopping, or its directory failed, and cannot be in the ISR of %s."
                                 .formatted(member.brokerId(), name));
             }
             if (member.brokerEpoch() >= 0 && member.brokerEpoch() != broker.epoch()) {
-                throw new Refusal(
+                throw new ItemRejectedException(
                         ErrorCode.INELIGIBLE_REPLICA,
                         "Broker %d has restarted since (epoch %d, now %d) and must catch up with %s first."
                                 .formatted(member.brokerId(), member.brokerEpoch(), broker.epoch(), name));
@@ -179,13 +179,13 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
     }
 
     /** A demoted broker joins only an ISR that is too small to accept writes. */
-    private static void refuseDemoted(View view, Item item, String name, PartitionImage now) throws Refusal {
+    private static void rejectDemoted(CommandContext context, Item item, String name, PartitionImage current) throws ItemRejectedException {
         for (Member member : item.newIsr()) {
             int id = member.brokerId();
-            if (view.sessions().health().isDemoted(id) && !now.isr().contains(id)) {
-                String topic = view.image().topic(item.topicId()).orElseThrow().name();
-                if (now.isr().size() >= view.configs().minInsyncReplicas(topic)) {
-                    throw new Refusal(
+            if (context.sessions().health().isDemoted(id) && !current.isr().contains(id)) {
+                String topic = context.image().topic(item.topicId()).orElseThrow().name();
+                if (current.isr().size() >= context.configs().minInsyncReplicas(topic)) {
+                    throw new ItemRejectedException(
                             ErrorCode.INELIGIBLE_REPLICA,
                             "Broker %d is demoted and cannot join the ISR of %s.".formatted(id, name));
                 }

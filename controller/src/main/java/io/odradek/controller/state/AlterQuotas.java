@@ -31,16 +31,16 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
 
     public record Part(String type, @Nullable String name) {}
 
-    private static final Set<String> OF_ADDRESSES = Set.of("connection_creation_rate");
-    private static final Set<String> OF_CLIENTS =
+    private static final Set<String> IP_QUOTA_KEYS = Set.of("connection_creation_rate");
+    private static final Set<String> CLIENT_QUOTA_KEYS =
             Set.of("producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate");
-    private static final Set<String> WHOLE =
+    private static final Set<String> INTEGER_QUOTA_KEYS =
             Set.of("producer_byte_rate", "consumer_byte_rate", "connection_creation_rate");
     private static final Set<String> TYPES = Set.of("user", "client-id", "ip");
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
     private static final int NAME_LENGTH_MAX = 1 << 10;
 
-    Decision<List<ApiError>> decide(View view) {
+    Decision<List<ApiError>> decide(CommandContext context) {
         List<MetadataRecord> records = new ArrayList<>();
         List<ApiError> results = new ArrayList<>();
         Set<QuotaEntity> seen = new HashSet<>();
@@ -50,25 +50,25 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
                 if (!seen.add(entity)) {
                     throw invalid("An entity is named twice: " + entity.sorted() + ".");
                 }
-                records.addAll(alter(view, entity, item.operations()));
+                records.addAll(alter(context, entity, item.operations()));
                 results.add(ApiError.NONE);
-            } catch (Refusal refusal) {
-                results.add(refusal.error());
+            } catch (ItemRejectedException rejection) {
+                results.add(rejection.error());
             }
         }
         return validateOnly ? Decision.reply(results) : Decision.of(records, results);
     }
 
-    private static List<MetadataRecord> alter(View view, QuotaEntity entity, List<Operation> operations)
-            throws Refusal {
-        PMap<String, Double> present = view.image().access().quotas().getOrDefault(entity, HashTreePMap.empty());
-        Set<String> known = entity.parts().containsKey("ip") ? OF_ADDRESSES : OF_CLIENTS;
+    private static List<MetadataRecord> alter(CommandContext context, QuotaEntity entity, List<Operation> operations)
+            throws ItemRejectedException {
+        PMap<String, Double> current = context.image().access().quotas().getOrDefault(entity, HashTreePMap.empty());
+        Set<String> validKeys = entity.parts().containsKey("ip") ? IP_QUOTA_KEYS : CLIENT_QUOTA_KEYS;
         List<MetadataRecord> records = new ArrayList<>();
         Set<String> keys = new HashSet<>();
         for (Operation operation : operations) {
             String key = operation.key();
-            if (operation.value() != null && !known.contains(key)) {
-                throw invalid("Invalid configuration key " + key + "; known here are " + known + ".");
+            if (operation.value() != null && !validKeys.contains(key)) {
+                throw invalid("Invalid configuration key " + key + "; known here are " + validKeys + ".");
             }
             if (!keys.add(key)) {
                 throw invalid("Quota " + key + " is named twice for one entity.");
@@ -77,7 +77,7 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
             if (value != null) {
                 validate(key, value);
             }
-            @Nullable Double old = present.get(key);
+            @Nullable Double old = current.get(key);
             if (value == null ? old != null : !value.equals(old)) {
                 records.add(AccessRecords.quota(entity, key, value));
             }
@@ -85,16 +85,16 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
         return records;
     }
 
-    private static void validate(String key, double value) throws Refusal {
+    private static void validate(String key, double value) throws ItemRejectedException {
         if (!(value > 0) || Double.isInfinite(value)) {
             throw invalid("Quota " + key + " must be greater than 0, it is " + value + ".");
         }
-        if (WHOLE.contains(key) && value != Math.rint(value)) {
+        if (INTEGER_QUOTA_KEYS.contains(key) && value != Math.rint(value)) {
             throw invalid("Quota " + key + " must be a whole number, it is " + value + ".");
         }
     }
 
-    private static QuotaEntity entity(List<Part> parts) throws Refusal {
+    private static QuotaEntity entity(List<Part> parts) throws ItemRejectedException {
         if (parts.isEmpty()) {
             throw invalid("A quota belongs to a user, a client id or an address.");
         }
@@ -123,7 +123,7 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
         return new QuotaEntity(names);
     }
 
-    private static Refusal invalid(String message) {
-        return new Refusal(ErrorCode.INVALID_REQUEST, message);
+    private static ItemRejectedException invalid(String message) {
+        return new ItemRejectedException(ErrorCode.INVALID_REQUEST, message);
     }
 }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A moving partition has the old replicas and the new ones. Once all the new ones are in sync,
  * the old ones go, in the batch that says so.
  *
- * @param factorMayChange false refuses another number of replicas (KIP-860)
+ * @param allowReplicationFactorChange false refuses another number of replicas (KIP-860)
  */
-public record AlterReassignments(boolean factorMayChange, List<Item> partitions) {
+public record AlterReassignments(boolean allowReplicationFactorChange, List<Item> partitions) {
 
     /**
      * @param replicas where it is to be, the preferred leader first; null takes a move back
@@ -28,73 +28,73 @@ public record AlterReassignments(boolean factorMayChange, List<Item> partitions)
     /** {@code results} answer the items in their order. */
     public record Reply(List<ApiError> results) {}
 
-    Decision<Reply> decide(View view) {
-        return decide(view, new ArrayList<>(partitions.size()));
+    Decision<Reply> decide(CommandContext context) {
+        return decide(context, new ArrayList<>(partitions.size()));
     }
 
-    private Decision<Reply> decide(View view, List<ApiError> results) {
-        Draft draft = new Draft(view.image());
-        Batch batch = new Batch(view);
-        NewHomes homes = new NewHomes(view);
-        PartitionLimit limit = new PartitionLimit(view);
-        while (results.size() < partitions.size() && !batch.full()) {
+    private Decision<Reply> decide(CommandContext context, List<ApiError> results) {
+        DraftBatch draftBatch = new DraftBatch(context.image());
+        MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
+        LogDirPlacement logDirPlacement = new LogDirPlacement(context);
+        PartitionLimit limit = new PartitionLimit(context);
+        while (results.size() < partitions.size() && !metadataBatchBuilder.full()) {
             Item item = partitions.get(results.size());
             try {
-                edit(view, draft, homes, limit, item).record().ifPresent(record -> {
-                    draft.add(record);
-                    batch.add(record);
+                edit(context, draftBatch, logDirPlacement, limit, item).record().ifPresent(record -> {
+                    draftBatch.add(record);
+                    metadataBatchBuilder.add(record);
                 });
                 results.add(ApiError.NONE);
-            } catch (Refusal refusal) {
-                results.add(refusal.error());
+            } catch (ItemRejectedException rejection) {
+                results.add(rejection.error());
             }
         }
-        List<ApiError> sofar = List.copyOf(results);
-        return sofar.size() == partitions.size()
-                ? Decision.of(batch.records(), new Reply(sofar))
-                : Decision.first(batch.records(), new Reply(sofar), v -> decide(v, new ArrayList<>(sofar)));
+        List<ApiError> resultsSoFar = List.copyOf(results);
+        return resultsSoFar.size() == partitions.size()
+                ? Decision.of(metadataBatchBuilder.records(), new Reply(resultsSoFar))
+                : Decision.partial(metadataBatchBuilder.records(), new Reply(resultsSoFar), v -> decide(v, new ArrayList<>(resultsSoFar)));
     }
 
-    private PartitionEdit edit(View view, Draft draft, NewHomes homes, PartitionLimit limit, Item item) throws Refusal {
+    private PartitionEdit edit(CommandContext context, DraftBatch draftBatch, LogDirPlacement logDirPlacement, PartitionLimit limit, Item item) throws ItemRejectedException {
         String name = item.topic() + "-" + item.partition();
-        Optional<TopicImage> topic = draft.image().topic(item.topic());
+        Optional<TopicImage> topic = draftBatch.image().topic(item.topic());
         if (topic.isEmpty()
                 || item.partition() < 0
                 || item.partition() >= topic.get().partitions().size()) {
-            throw new Refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
+            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
         }
-        PartitionImage now = topic.get().partitions().get(item.partition());
-        boolean unclean = view.configs().uncleanElection(item.topic());
+        PartitionImage current = topic.get().partitions().get(item.partition());
+        boolean unclean = context.configs().uncleanElection(item.topic());
         PartitionEdit edit = new PartitionEdit(
-                        view, topic.get().id(), now, view.configs().minInsyncReplicas(item.topic()), view::isActive)
+                        context, topic.get().id(), current, context.configs().minInsyncReplicas(item.topic()), context::isActive)
                 .uncleanAllowed(unclean);
-        List<Integer> original = Reassignments.original(now);
+        List<Integer> original = Reassignments.original(current);
         @Nullable List<Integer> target = item.replicas();
         if (target == null) {
-            if (!Reassignments.isMoving(now)) {
-                throw new Refusal(
+            if (!Reassignments.isReassigning(current)) {
+                throw new ItemRejectedException(
                         ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment of " + name + " is in progress.");
             }
-            Reassignments.mayDropTo(view, name, now, original, unclean);
+            Reassignments.checkKeepsCommittedData(context, name, current, original, unclean);
             return edit.replicas(original, List.of(), List.of());
         }
-        validate(view, name, now, target);
+        validate(context, name, current, target);
         List<Integer> adding =
                 target.stream().filter(id -> !original.contains(id)).toList();
         List<Integer> removing =
                 original.stream().filter(id -> !target.contains(id)).toList();
         List<Integer> all = new ArrayList<>(target);
         all.addAll(removing);
-        Reassignments.mayDropTo(view, name, now, all, unclean);
-        limit.reserve(List.of(target.stream().filter(id -> !now.isReplica(id)).toList()));
-        return edit.replicas(all, adding, removing).beginIn(homes);
+        Reassignments.checkKeepsCommittedData(context, name, current, all, unclean);
+        limit.reserve(List.of(target.stream().filter(id -> !current.isReplica(id)).toList()));
+        return edit.replicas(all, adding, removing).placeNewReplicas(logDirPlacement);
     }
 
-    private void validate(View view, String name, PartitionImage now, List<Integer> target) throws Refusal {
-        ManualAssignment.validateBrokers(view, name, target);
-        int factor = Reassignments.target(now).size();
-        if (!factorMayChange && target.size() != factor) {
-            throw new Refusal(
+    private void validate(CommandContext context, String name, PartitionImage current, List<Integer> target) throws ItemRejectedException {
+        ManualAssignment.validateBrokers(context, name, target);
+        int factor = Reassignments.target(current).size();
+        if (!allowReplicationFactorChange && target.size() != factor) {
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "%s has %d replica(s) and would have %d, and the request does not allow that to change."
                             .formatted(name, factor, target.size()));

@@ -31,15 +31,15 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
     }
 
     /** By user, in the order they were named. */
-    Decision<Map<String, ApiError>> decide(View view) {
+    Decision<Map<String, ApiError>> decide(CommandContext context) {
         Map<String, ApiError> results = new LinkedHashMap<>();
         Map<String, List<MetadataRecord>> records = new LinkedHashMap<>();
         Set<ScramUser> seen = new HashSet<>();
         for (ScramUser user : deletions) {
             try {
                 validate(user, seen);
-                if (!view.image().access().credentials().containsKey(user)) {
-                    throw new Refusal(
+                if (!context.image().access().credentials().containsKey(user)) {
+                    throw new ItemRejectedException(
                             ErrorCode.RESOURCE_NOT_FOUND,
                             "User '%s' has no %s credential."
                                     .formatted(
@@ -48,8 +48,8 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
                 }
                 results.putIfAbsent(user.user(), ApiError.NONE);
                 records.computeIfAbsent(user.user(), _ -> new ArrayList<>()).add(AccessRecords.scram(user, null));
-            } catch (Refusal refusal) {
-                refuse(results, user.user(), refusal);
+            } catch (ItemRejectedException rejection) {
+                reject(results, user.user(), rejection);
             }
         }
         for (Upsertion upsertion : upsertions) {
@@ -60,8 +60,8 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
                 results.putIfAbsent(user.user(), ApiError.NONE);
                 records.computeIfAbsent(user.user(), _ -> new ArrayList<>())
                         .add(AccessRecords.scram(user, credential(upsertion)));
-            } catch (Refusal refusal) {
-                refuse(results, user.user(), refusal);
+            } catch (ItemRejectedException rejection) {
+                reject(results, user.user(), rejection);
             }
         }
         List<MetadataRecord> accepted = new ArrayList<>();
@@ -74,28 +74,28 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
     }
 
     /** The first error of a user stands. */
-    private static void refuse(Map<String, ApiError> results, String user, Refusal refusal) {
-        results.merge(user, refusal.error(), (old, now) -> old.isError() ? old : now);
+    private static void reject(Map<String, ApiError> results, String user, ItemRejectedException rejection) {
+        results.merge(user, rejection.error(), (old, next) -> old.isError() ? old : next);
     }
 
-    private static void validate(ScramUser user, Set<ScramUser> seen) throws Refusal {
+    private static void validate(ScramUser user, Set<ScramUser> seen) throws ItemRejectedException {
         if (user.user().isEmpty()) {
             throw unacceptable("A user's name must not be empty.");
         }
         if (ScramHash.of(user).isEmpty()) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.UNSUPPORTED_SASL_MECHANISM,
                     "SCRAM mechanism %d of user '%s' is unknown; known are 1 (SCRAM-SHA-256) and 2 (SCRAM-SHA-512)."
                             .formatted(user.mechanism(), user.user()));
         }
         if (!seen.add(user)) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.DUPLICATE_RESOURCE,
                     "A credential of user '%s' is altered twice in one request.".formatted(user.user()));
         }
     }
 
-    private static void validate(Upsertion upsertion) throws Refusal {
+    private static void validate(Upsertion upsertion) throws ItemRejectedException {
         if (upsertion.iterations() < ITERATIONS_MIN || upsertion.iterations() > ITERATIONS_MAX) {
             throw unacceptable("A credential of user '%s' has %d iterations; %d to %d are allowed."
                     .formatted(upsertion.user().user(), upsertion.iterations(), ITERATIONS_MIN, ITERATIONS_MAX));
@@ -114,7 +114,7 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
                 .credential(upsertion.salt(), upsertion.saltedPassword(), upsertion.iterations());
     }
 
-    private static Refusal unacceptable(String message) {
-        return new Refusal(ErrorCode.UNACCEPTABLE_CREDENTIAL, message);
+    private static ItemRejectedException unacceptable(String message) {
+        return new ItemRejectedException(ErrorCode.UNACCEPTABLE_CREDENTIAL, message);
     }
 }

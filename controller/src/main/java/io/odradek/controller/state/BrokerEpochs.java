@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class BrokerEpochs {
     private BrokerEpochs() {}
 
-    static ApiError check(View view, int brokerId, long brokerEpoch) {
-        @Nullable BrokerImage broker = view.image().brokers().get(brokerId);
+    static ApiError check(CommandContext context, int brokerId, long brokerEpoch) {
+        @Nullable BrokerImage broker = context.image().brokers().get(brokerId);
         return broker != null && broker.epoch() == brokerEpoch ? ApiError.NONE : stale(brokerId, brokerEpoch, broker);
     }
 

@@ -28,9 +28,9 @@ public final class BrokerHealth {
             reports.remove(brokerId);
             brokers.put(brokerId, new DemotionHysteresis(Demotion.NOT_DEMOTED));
         } else if (reports.put(brokerId, report) == null) {
-            report.getDemotedMap().forEach((id, why) -> {
-                if (why != Demotion.UNRECOGNIZED) {
-                    brokers.putIfAbsent(id, new DemotionHysteresis(why));
+            report.getDemotedMap().forEach((id, reason) -> {
+                if (reason != Demotion.UNRECOGNIZED) {
+                    brokers.putIfAbsent(id, new DemotionHysteresis(reason));
                 }
             });
             brokers.putIfAbsent(brokerId, new DemotionHysteresis(Demotion.NOT_DEMOTED));
@@ -59,15 +59,15 @@ public final class BrokerHealth {
     }
 
     /** Compares the latest reports; returns false if that is not due yet. */
-    boolean review(View view) {
-        if (Math.abs(view.nowMs() - reviewedMs) < REVIEW_MS) {
+    boolean review(CommandContext context) {
+        if (Math.abs(context.nowMs() - reviewedMs) < REVIEW_MS) {
             return false;
         }
-        reviewedMs = view.nowMs();
-        reports.keySet().removeIf(id -> !view.isActive(id));
-        brokers.keySet().removeIf(id -> !view.image().brokers().containsKey(id));
+        reviewedMs = context.nowMs();
+        reports.keySet().removeIf(id -> !context.isActive(id));
+        brokers.keySet().removeIf(id -> !context.image().brokers().containsKey(id));
         SortedMap<Integer, HealthReport> current = new TreeMap<>(reports);
-        current.keySet().removeAll(view.sessions().unheard(view.nowMs()));
+        current.keySet().removeAll(context.sessions().unresponsive(context.nowMs()));
         var comparison = new HealthComparison(current, demoted());
         Map<Integer, Demotion> outliers = comparison.outliers();
         brokers.forEach((id, broker) -> {

@@ -2,8 +2,8 @@ package io.odradek.controller.state;
 
 import io.odradek.controller.image.config.BrokerKeys;
 import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.ForeignKeys;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.UnknownConfigKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.IgnoredKeys;
 import io.odradek.controller.image.config.RefusedKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
@@ -24,7 +24,7 @@ final class ConfigRules {
     private ConfigRules() {}
 
     /** The topic config {@code name}. */
-    static ConfigKey<?> topicKey(String name) throws Refusal {
+    static ConfigKey<?> topicKey(String name) throws ItemRejectedException {
         return key("topic", name, TopicKeys.all());
     }
 
@@ -33,39 +33,39 @@ final class ConfigRules {
      *
      * @param keys that this kind has
      */
-    static ConfigKey<?> key(String kind, String name, Map<String, ResourceKey<?>> keys) throws Refusal {
+    static ConfigKey<?> key(String kind, String name, Map<String, ResourceKey<?>> keys) throws ItemRejectedException {
         @Nullable ResourceKey<?> key = keys.get(name);
         if (key == null) {
-            throw unknown(kind, name, ForeignKeys.didYouMean(name, keys.keySet()));
+            throw unknown(kind, name, UnknownConfigKeys.didYouMean(name, keys.keySet()));
         }
         return key.key();
     }
 
     /** The config {@code name} of a broker or of all; refuses what a running one cannot follow. */
-    static ConfigKey<?> brokerKey(String name) throws Refusal {
+    static ConfigKey<?> brokerKey(String name) throws ItemRejectedException {
         @Nullable ConfigKey<?> key = BrokerKeys.find(name);
         if (key == null && SecurityKeyRules.baseOf(name).isPresent()) {
-            RefusedKeys.@Nullable Refused refused =
+            RefusedKeys.@Nullable RefusedKey refusedKey =
                     RefusedKeys.all().get(SecurityKeyRules.baseOf(name).get());
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
                     "Cannot update these configs dynamically: [%s]; %s."
                             .formatted(
                                     name,
-                                    refused == null
+                                    refusedKey == null
                                             ? "set it in server.properties and restart the broker"
-                                            : refused.reason()));
+                                            : refusedKey.reason()));
         }
         if (key == null && IgnoredKeys.reasons().containsKey(name)) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
-                    "Cannot update these configs dynamically: [%s]; %s.".formatted(name, ForeignKeys.why(name)));
+                    "Cannot update these configs dynamically: [%s]; %s.".formatted(name, UnknownConfigKeys.explain(name)));
         }
         if (key == null) {
-            throw unknown("broker", name, ForeignKeys.why(name));
+            throw unknown("broker", name, UnknownConfigKeys.explain(name));
         }
         if (key.readOnly()) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
                     "Cannot update these configs dynamically: [%s]; set it in server.properties and restart the broker."
                             .formatted(name));
@@ -73,12 +73,12 @@ final class ConfigRules {
         return key;
     }
 
-    private static Refusal unknown(String kind, String name, String hint) {
+    private static ItemRejectedException unknown(String kind, String name, String hint) {
         return invalid("Unknown %s config name: %s%s.".formatted(kind, name, hint.isEmpty() ? "" : " (" + hint + ")"));
     }
 
     /** {@code value} in its normal form. */
-    static String normal(ConfigKey<?> key, @Nullable String value) throws Refusal {
+    static String normalize(ConfigKey<?> key, @Nullable String value) throws ItemRejectedException {
         if (value == null) {
             throw invalid("Config " + key.name() + " has no value.");
         }
@@ -89,70 +89,70 @@ final class ConfigRules {
         Optional<String> problem = key.problem(value);
         if (problem.isPresent()) {
             throw invalid("Invalid value %s for configuration %s: %s"
-                    .formatted(ConfigKey.shown(value), key.name(), problem.get()));
+                    .formatted(ConfigKey.displayValue(value), key.name(), problem.get()));
         }
-        return key.normal(value);
+        return key.normalize(value);
     }
 
     /** What a topic's own configs say together, as they are going to be. */
-    static void validateTopic(String topic, Map<String, String> configs) throws Refusal {
-        notMore(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
-        notMore(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
-        notMore(topic, configs, TopicKeys.COMPACTION_LAG_MIN_MS, TopicKeys.COMPACTION_LAG_MAX_MS);
+    static void validateTopic(String topic, Map<String, String> configs) throws ItemRejectedException {
+        requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
+        requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
+        requireNotGreater(topic, configs, TopicKeys.COMPACTION_LAG_MIN_MS, TopicKeys.COMPACTION_LAG_MAX_MS);
         if (TopicKeys.REMOTE_STORAGE.key().in(configs)) {
             throw invalid("remote.storage.enable cannot be true: this cluster has no tiered storage.");
         }
     }
 
-    /** What a group's own configs are going to be, within what {@code fixed} says of brokers. */
-    static void validateGroup(Map<String, String> configs, Map<String, String> fixed) throws Refusal {
-        for (GroupOwnKeys.Bounded bounded : GroupOwnKeys.bounded()) {
-            ConfigKey<Integer> key = bounded.key().key();
-            int least = bounded.min().in(fixed);
-            int most = bounded.max().in(fixed);
-            if (configs.containsKey(key.name()) && (key.in(configs) < least || key.in(configs) > most)) {
+    /** What a group's own configs are going to be, within what {@code staticConfigs} says of brokers. */
+    static void validateGroup(Map<String, String> configs, Map<String, String> staticConfigs) throws ItemRejectedException {
+        for (PerGroupKeys.BoundedKey boundedKey : PerGroupKeys.boundedKey()) {
+            ConfigKey<Integer> key = boundedKey.key().key();
+            int lower = boundedKey.min().in(staticConfigs);
+            int upper = boundedKey.max().in(staticConfigs);
+            if (configs.containsKey(key.name()) && (key.in(configs) < lower || key.in(configs) > upper)) {
                 throw invalid("%s must be in the range %d to %d inclusive: %s and %s of the brokers say so."
                         .formatted(
                                 key.name(),
-                                least,
-                                most,
-                                bounded.min().name(),
-                                bounded.max().name()));
+                                lower,
+                                upper,
+                                boundedKey.min().name(),
+                                boundedKey.max().name()));
             }
         }
-        ConfigKey<Integer> interval = GroupOwnKeys.STREAMS_OFFSET_INTERVAL_MS.key();
-        int shortest = StreamsKeys.OFFSET_INTERVAL_MIN_MS.in(fixed);
-        if (configs.containsKey(interval.name()) && interval.in(configs) < shortest) {
+        ConfigKey<Integer> interval = PerGroupKeys.STREAMS_OFFSET_INTERVAL_MS.key();
+        int minInterval = StreamsKeys.OFFSET_INTERVAL_MIN_MS.in(staticConfigs);
+        if (configs.containsKey(interval.name()) && interval.in(configs) < minInterval) {
             throw invalid("%s must be at least %d (%s)."
-                    .formatted(interval.name(), shortest, StreamsKeys.OFFSET_INTERVAL_MIN_MS.name()));
+                    .formatted(interval.name(), minInterval, StreamsKeys.OFFSET_INTERVAL_MIN_MS.name()));
         }
-        atMost(configs, GroupOwnKeys.STREAMS_STANDBYS, StreamsKeys.STANDBYS_MAX, fixed);
-        atMost(configs, GroupOwnKeys.STREAMS_WARMUPS, StreamsKeys.WARMUPS_MAX, fixed);
-        if (GroupOwnKeys.DEAD_LETTER_TOPIC.key().in(configs).startsWith("__")) {
-            throw invalid(GroupOwnKeys.DEAD_LETTER_TOPIC.name() + " must not begin with __, as internal topics do.");
+        requireAtMost(configs, PerGroupKeys.STREAMS_STANDBYS, StreamsKeys.STANDBYS_MAX, staticConfigs);
+        requireAtMost(configs, PerGroupKeys.STREAMS_WARMUPS, StreamsKeys.WARMUPS_MAX, staticConfigs);
+        if (PerGroupKeys.DEAD_LETTER_TOPIC.key().in(configs).startsWith("__")) {
+            throw invalid(PerGroupKeys.DEAD_LETTER_TOPIC.name() + " must not begin with __, as internal topics do.");
         }
     }
 
-    private static void atMost(
-            Map<String, String> configs, ResourceKey<Integer> own, ConfigKey<Integer> max, Map<String, String> fixed)
-            throws Refusal {
-        if (configs.containsKey(own.name()) && own.key().in(configs) > max.in(fixed)) {
+    private static void requireAtMost(
+            Map<String, String> configs, ResourceKey<Integer> own, ConfigKey<Integer> max, Map<String, String> staticConfigs)
+            throws ItemRejectedException {
+        if (configs.containsKey(own.name()) && own.key().in(configs) > max.in(staticConfigs)) {
             throw invalid("%s must be %d at most: %s of the brokers says so."
-                    .formatted(own.name(), max.in(fixed), max.name()));
+                    .formatted(own.name(), max.in(staticConfigs), max.name()));
         }
     }
 
     /** Where both are set; less than 0 is without limit. */
-    private static void notMore(
-            String topic, Map<String, String> configs, ResourceKey<Long> part, ResourceKey<Long> whole) throws Refusal {
-        if (!configs.containsKey(part.name()) || !configs.containsKey(whole.name())) {
+    private static void requireNotGreater(
+            String topic, Map<String, String> configs, ResourceKey<Long> smaller, ResourceKey<Long> larger) throws ItemRejectedException {
+        if (!configs.containsKey(smaller.name()) || !configs.containsKey(larger.name())) {
             return;
         }
-        long least = part.key().in(configs);
-        long most = whole.key().in(configs);
-        if (most >= 0 && least > most) {
+        long lower = smaller.key().in(configs);
+        long upper = larger.key().in(configs);
+        if (upper >= 0 && lower > upper) {
             throw invalid("%s is %d, more than %s, %d, of topic '%s'."
-                    .formatted(part.name(), least, whole.name(), most, topic));
+                    .formatted(smaller.name(), lower, larger.name(), upper, topic));
         }
     }
 
@@ -163,9 +163,9 @@ final class ConfigRules {
      * @param broker empty for all
      * @param value null when it is to be removed
      */
-    static void validateBroker(String broker, String key, @Nullable String value) throws Refusal {
+    static void validateBroker(String broker, String key, @Nullable String value) throws ItemRejectedException {
         if (broker.isEmpty() && value != null && TlsKeys.ofListener(key) != null) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
                     "Cannot update these configs at default cluster level, broker id must be specified: [" + key
                             + "].");
@@ -183,7 +183,7 @@ final class ConfigRules {
         }
     }
 
-    static Refusal invalid(String message) {
-        return new Refusal(ErrorCode.INVALID_CONFIG, message);
+    static ItemRejectedException invalid(String message) {
+        return new ItemRejectedException(ErrorCode.INVALID_CONFIG, message);
     }
 }

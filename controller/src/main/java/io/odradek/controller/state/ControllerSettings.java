@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param staticConfigs the process's own configs under their broker names ({@code
  *     min.insync.replicas}, {@code num.partitions}, {@code log.retention.hours} ...); what is
  *     absent has Apache's default
- * @param patience with a broker that has not told its own
+ * @param sessionTimeouts with a broker that has not told its own
  * @param features feature levels of a new cluster
  * @param users its first credentials
  * @param batchBytes where a command that may be several batches begins another; far below what an
@@ -29,13 +29,13 @@ import java.util.concurrent.TimeUnit;
 public record ControllerSettings(
         String clusterId,
         Map<String, String> staticConfigs,
-        Patience patience,
+        BrokerSessionTimeouts sessionTimeouts,
         Map<String, Integer> features,
         Map<ScramUser, ScramCredential> users,
         int batchBytes,
         ByteString imported) {
     private static final int BATCH_BYTES = 1 << 20;
-    private static final long LEADER_RETURN_DELAY_MS = 5_000;
+    private static final long PREFERRED_ELECTION_DELAY_MS = 5_000;
 
     /** More partitions than this in one request are refused. */
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
@@ -49,21 +49,21 @@ public record ControllerSettings(
     public ControllerSettings(
             String clusterId,
             Map<String, String> staticConfigs,
-            Patience patience,
+            BrokerSessionTimeouts sessionTimeouts,
             Map<String, Integer> features,
             Map<ScramUser, ScramCredential> users) {
-        this(clusterId, staticConfigs, patience, features, users, BATCH_BYTES, ByteString.EMPTY);
+        this(clusterId, staticConfigs, sessionTimeouts, features, users, BATCH_BYTES, ByteString.EMPTY);
     }
 
     public ControllerSettings importing(ByteString batch) {
-        return new ControllerSettings(clusterId, staticConfigs, patience, features, users, batchBytes, batch);
+        return new ControllerSettings(clusterId, staticConfigs, sessionTimeouts, features, users, batchBytes, batch);
     }
 
     public static ControllerSettings of(String clusterId, Map<String, String> staticConfigs) {
         return new ControllerSettings(
                 clusterId,
                 staticConfigs,
-                new Patience(9_000, 1_500),
+                new BrokerSessionTimeouts(9_000, 1_500),
                 Map.of(
                         "metadata.version", 33,
                         "eligible.leader.replicas.version", 1,
@@ -95,8 +95,8 @@ public record ControllerSettings(
      * How long a broker must be in service before leaderships return to it. There is no periodic
      * check; where {@code leader.imbalance.check.interval.seconds} is shorter it counts instead.
      */
-    long leaderReturnDelayMs() {
-        return Math.min(LEADER_RETURN_DELAY_MS, leaderImbalanceCheckMs());
+    long preferredElectionDelayMs() {
+        return Math.min(PREFERRED_ELECTION_DELAY_MS, leaderImbalanceCheckMs());
     }
 
     private long leaderImbalanceCheckMs() {

@@ -14,35 +14,35 @@ final class CorrelatedFailures {
     private CorrelatedFailures() {}
 
     /** The brokers to fence now. None while the rest of one of their ISRs may have failed too, which the suspect timeout settles. */
-    static SortedSet<Integer> toFence(View view) {
-        SortedSet<Integer> failed = view.sessions().expired(view.nowMs());
+    static SortedSet<Integer> toFence(CommandContext context) {
+        SortedSet<Integer> failed = context.sessions().expired(context.nowMs());
         while (true) {
-            Set<Integer> doubtful = doubtfulSuccessors(view, failed);
-            if (doubtful.isEmpty()) {
+            Set<Integer> possiblyFailed = possiblyFailedSuccessors(context, failed);
+            if (possiblyFailed.isEmpty()) {
                 return failed;
             }
-            if (!doubtful.stream().allMatch(id -> view.sessions().isOverdue(id, view.nowMs()))) {
+            if (!possiblyFailed.stream().allMatch(id -> context.sessions().isOverdue(id, context.nowMs()))) {
                 return new TreeSet<>();
             }
-            failed.addAll(doubtful);
+            failed.addAll(possiblyFailed);
         }
     }
 
     /** The members of every ISR in which {@code leaving} would leave no broker that is known to be alive. */
-    static Set<Integer> doubtfulSuccessors(View view, Set<Integer> leaving) {
+    static Set<Integer> possiblyFailedSuccessors(CommandContext context, Set<Integer> leaving) {
         Set<Integer> successors = new HashSet<>();
         if (leaving.isEmpty()) {
             return successors;
         }
-        Set<Integer> unheard = view.sessions().unheard(view.nowMs());
-        if (leaving.containsAll(unheard)) {
+        Set<Integer> unresponsive = context.sessions().unresponsive(context.nowMs());
+        if (leaving.containsAll(unresponsive)) {
             return successors;
         }
-        unheard.addAll(leaving);
+        unresponsive.addAll(leaving);
         for (int id : leaving) {
-            for (TopicPartition tp : view.index().of(id)) {
-                List<Integer> isr = BrokerLife.partition(view, tp).isr();
-                if (isr.contains(id) && unheard.containsAll(isr)) {
+            for (TopicPartition tp : context.index().of(id)) {
+                List<Integer> isr = BrokerStateChanges.partition(context, tp).isr();
+                if (isr.contains(id) && unresponsive.containsAll(isr)) {
                     successors.addAll(isr);
                 }
             }

@@ -27,38 +27,38 @@ public record CreateAcls(List<Acl> acls) {
     private static final int STRING_MAX = Short.MAX_VALUE;
 
     /** The results answer the ACLs in their order. */
-    Decision<List<ApiError>> decide(View view) {
+    Decision<List<ApiError>> decide(CommandContext context) {
         if (acls.size() > CHANGES_MAX) {
             var tooMany = new ApiError(
                     ErrorCode.INVALID_REQUEST,
                     "%d ACLs are too many for one request: %d are allowed.".formatted(acls.size(), CHANGES_MAX));
             return Decision.reply(acls.stream().map(_ -> tooMany).toList());
         }
-        Set<Acl> known = new HashSet<>(view.image().access().acls().values());
+        Set<Acl> existing = new HashSet<>(context.image().access().acls().values());
         List<ApiError> results = new ArrayList<>();
         List<MetadataRecord> records = new ArrayList<>();
         for (Acl acl : acls) {
             try {
                 validate(acl);
                 if (CidrBlock.isRange(acl.host())) {
-                    validateRange(acl.host(), view.image().features().getOrDefault("metadata.version", 0));
+                    validateRange(acl.host(), context.image().features().getOrDefault("metadata.version", 0));
                 }
-                if (known.add(acl)) {
-                    records.add(AccessRecords.acl(id(view.random()), acl));
+                if (existing.add(acl)) {
+                    records.add(AccessRecords.acl(id(context.random()), acl));
                 }
                 results.add(ApiError.NONE);
-            } catch (Refusal refusal) {
-                results.add(refusal.error());
+            } catch (ItemRejectedException rejection) {
+                results.add(rejection.error());
             }
         }
         return Decision.of(records, results);
     }
 
-    private static void validate(Acl acl) throws Refusal {
-        concrete("resource type", acl.resourceType(), 2, AclFilter.RESOURCE_TYPE_MAX);
-        concrete("pattern type", acl.patternType(), AclFilter.LITERAL, AclFilter.PREFIXED);
-        concrete("operation", acl.operation(), 2, AclFilter.OPERATION_MAX);
-        concrete("permission type", acl.permission(), 2, AclFilter.PERMISSION_MAX);
+    private static void validate(Acl acl) throws ItemRejectedException {
+        requireConcrete("resource type", acl.resourceType(), 2, AclFilter.RESOURCE_TYPE_MAX);
+        requireConcrete("pattern type", acl.patternType(), AclFilter.LITERAL, AclFilter.PREFIXED);
+        requireConcrete("operation", acl.operation(), 2, AclFilter.OPERATION_MAX);
+        requireConcrete("permission type", acl.permission(), 2, AclFilter.PERMISSION_MAX);
         if (acl.resourceName().isEmpty()) {
             throw invalid("An ACL's resource name must not be empty.");
         }
@@ -77,20 +77,20 @@ public record CreateAcls(List<Acl> acls) {
         }
     }
 
-    private static void validateRange(String host, int metadataVersion) throws Refusal {
+    private static void validateRange(String host, int metadataVersion) throws ItemRejectedException {
         if (metadataVersion < CIDR_METADATA_VERSION) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.UNSUPPORTED_VERSION,
                     "An address range as the host of an ACL needs metadata.version 4.4-IV1 or higher. Raise it with kafka-features.sh.");
         }
         try {
             var _ = CidrBlock.parse(host);
         } catch (IllegalArgumentException e) {
-            throw invalid("Invalid CIDR notation '%s': %s".formatted(ConfigKey.shown(host), e.getMessage()));
+            throw invalid("Invalid CIDR notation '%s': %s".formatted(ConfigKey.displayValue(host), e.getMessage()));
         }
     }
 
-    private static void concrete(String what, int code, int min, int max) throws Refusal {
+    private static void requireConcrete(String what, int code, int min, int max) throws ItemRejectedException {
         if (code < min || code > max) {
             throw invalid("An ACL cannot be of %s %d.".formatted(what, code));
         }
@@ -100,7 +100,7 @@ public record CreateAcls(List<Acl> acls) {
         return new UUID(random.nextLong(), random.nextLong());
     }
 
-    private static Refusal invalid(String message) {
-        return new Refusal(ErrorCode.INVALID_REQUEST, message);
+    private static ItemRejectedException invalid(String message) {
+        return new ItemRejectedException(ErrorCode.INVALID_REQUEST, message);
     }
 }

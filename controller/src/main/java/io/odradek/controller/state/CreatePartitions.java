@@ -20,71 +20,71 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
 
     public record Result(String topic, ApiError error) {}
 
-    Decision<List<Result>> decide(View view) {
-        Draft draft = new Draft(view.image());
-        NewHomes homes = new NewHomes(view);
-        PartitionLimit limit = new PartitionLimit(view);
+    Decision<List<Result>> decide(CommandContext context) {
+        DraftBatch draftBatch = new DraftBatch(context.image());
+        LogDirPlacement logDirPlacement = new LogDirPlacement(context);
+        PartitionLimit limit = new PartitionLimit(context);
         Set<String> seen = new HashSet<>();
         List<Result> results = new ArrayList<>();
-        int left = ControllerSettings.PARTITIONS_PER_REQUEST_MAX;
+        int partitionsLeft = ControllerSettings.PARTITIONS_PER_REQUEST_MAX;
         for (Item item : topics) {
             try {
                 if (!seen.add(item.topic())) {
-                    throw new Refusal(ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' is named twice.");
+                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' is named twice.");
                 }
-                left -= add(view, draft, homes, limit, item, left);
+                partitionsLeft -= add(context, draftBatch, logDirPlacement, limit, item, partitionsLeft);
                 results.add(new Result(item.topic(), ApiError.NONE));
-            } catch (Refusal refusal) {
-                results.add(new Result(item.topic(), refusal.error()));
+            } catch (ItemRejectedException rejection) {
+                results.add(new Result(item.topic(), rejection.error()));
             }
         }
-        return validateOnly ? Decision.reply(results) : Decision.of(draft.records(), results);
+        return validateOnly ? Decision.reply(results) : Decision.of(draftBatch.records(), results);
     }
 
-    private static int add(View view, Draft draft, NewHomes homes, PartitionLimit limit, Item item, int left)
-            throws Refusal {
-        TopicImage topic = draft.image()
+    private static int add(CommandContext context, DraftBatch draftBatch, LogDirPlacement logDirPlacement, PartitionLimit limit, Item item, int partitionsLeft)
+            throws ItemRejectedException {
+        TopicImage topic = draftBatch.image()
                 .topic(item.topic())
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new ItemRejectedException(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + item.topic() + "' does not exist."));
-        int present = topic.partitions().size();
-        int added = item.count() - present;
+        int existing = topic.partitions().size();
+        int added = item.count() - existing;
         if (added <= 0) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_PARTITIONS,
                     "The topic %s currently has %d partition(s); %d would not be an increase."
-                            .formatted(topic.name(), present, item.count()));
+                            .formatted(topic.name(), existing, item.count()));
         }
-        CreateTopics.limit(added, left);
+        CreateTopics.checkRequestLimit(added, partitionsLeft);
         int factor = Reassignments.target(topic.partitions().get(0)).size();
         List<List<Integer>> replicas = item.assignments().isEmpty()
-                ? ReplicaPlacement.of(view).place(present, added, factor)
-                : manual(view, item, present, added, factor);
+                ? ReplicaPlacement.of(context).place(existing, added, factor)
+                : manual(context, item, existing, added, factor);
         limit.reserve(replicas);
         List<MetadataRecord> records = new ArrayList<>();
         for (int i = 0; i < added; i++) {
             records.add(
-                    ImageRecords.partition(topic.id(), CreateTopics.fresh(view, homes, present + i, replicas.get(i))));
+                    ImageRecords.partition(topic.id(), CreateTopics.newPartition(context, logDirPlacement, existing + i, replicas.get(i))));
         }
-        draft.addAll(records);
+        draftBatch.addAll(records);
         return added;
     }
 
-    private static List<List<Integer>> manual(View view, Item item, int present, int added, int factor) throws Refusal {
+    private static List<List<Integer>> manual(CommandContext context, Item item, int existing, int added, int factor) throws ItemRejectedException {
         if (item.assignments().size() != added) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "%d partition(s) are to be added, but %d are assigned."
                             .formatted(added, item.assignments().size()));
         }
         for (int i = 0; i < added; i++) {
             List<Integer> brokers = item.assignments().get(i);
-            ManualAssignment.validate(view, present + i, brokers);
+            ManualAssignment.validate(context, existing + i, brokers);
             if (brokers.size() != factor) {
-                throw new Refusal(
+                throw new ItemRejectedException(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "Partition %d is assigned to %d broker(s), but the topic's replication factor is %d."
-                                .formatted(present + i, brokers.size(), factor));
+                                .formatted(existing + i, brokers.size(), factor));
             }
         }
         return item.assignments();

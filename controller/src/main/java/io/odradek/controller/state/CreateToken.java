@@ -26,22 +26,22 @@ public record CreateToken(
      */
     public record Reply(ErrorCode error, String id, DelegationToken token) {}
 
-    Decision<Reply> decide(View view) {
-        if (view.settings().tokenSecret().isEmpty()) {
-            return refused(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED);
+    Decision<Reply> decide(CommandContext context) {
+        if (context.settings().tokenSecret().isEmpty()) {
+            return rejected(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED);
         }
-        long mostMs = view.settings().tokenLifetimeMs();
-        long maxMs = ChangeToken.later(wallMs, lifetimeMs > 0 ? Math.min(lifetimeMs, mostMs) : mostMs);
-        long expiryMs = ChangeToken.later(wallMs, view.settings().tokenExpiryMs());
+        long maxLifetimeMs = context.settings().tokenLifetimeMs();
+        long maxMs = ChangeToken.saturatedAdd(wallMs, lifetimeMs > 0 ? Math.min(lifetimeMs, maxLifetimeMs) : maxLifetimeMs);
+        long expiryMs = ChangeToken.saturatedAdd(wallMs, context.settings().tokenExpiryMs());
         DelegationToken token = token(wallMs, maxMs, Math.min(maxMs, expiryMs));
-        String id = id(view.random());
+        String id = id(context.random());
         MetadataRecord record = TokenRecords.token(id, token);
         return record.getSerializedSize() > BYTES_MAX
-                ? refused(ErrorCode.INVALID_REQUEST)
+                ? rejected(ErrorCode.INVALID_REQUEST)
                 : Decision.of(List.of(record), new Reply(ErrorCode.NONE, id, token));
     }
 
-    private Decision<Reply> refused(ErrorCode error) {
+    private Decision<Reply> rejected(ErrorCode error) {
         return Decision.reply(new Reply(error, "", token(0, 0, 0)));
     }
 

@@ -7,7 +7,7 @@ import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.plugin.PolicyPlugin;
@@ -46,19 +46,19 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
     public record Result(
             String name, UUID id, ApiError error, int partitions, int replicationFactor, List<ConfigValue> configs) {}
 
-    Decision<List<Result>> decide(View view, PolicyVerdicts policies) {
-        Draft draft = new Draft(view.image());
-        NewHomes homes = new NewHomes(view);
-        PartitionLimit limit = new PartitionLimit(view);
-        TopicNames names = new TopicNames(view.image());
-        ShownConfigs shown = new ShownConfigs(view.settings());
+    Decision<List<Result>> decide(CommandContext context, PolicyVerdicts policies) {
+        DraftBatch draftBatch = new DraftBatch(context.image());
+        LogDirPlacement logDirPlacement = new LogDirPlacement(context);
+        PartitionLimit limit = new PartitionLimit(context);
+        TopicNameValidator names = new TopicNameValidator(context.image());
+        CreatedTopicConfigs topicConfigs = new CreatedTopicConfigs(context.settings());
         Set<String> seen = new HashSet<>();
-        Set<String> twice = new HashSet<>();
-        topics.stream().map(NewTopic::name).filter(n -> !seen.add(n)).forEach(twice::add);
+        Set<String> duplicates = new HashSet<>();
+        topics.stream().map(NewTopic::name).filter(n -> !seen.add(n)).forEach(duplicates::add);
         List<Result> results = new ArrayList<>();
         int partitions = 0;
         for (NewTopic topic : topics) {
-            if (twice.contains(topic.name())) {
+            if (duplicates.contains(topic.name())) {
                 if (seen.remove(topic.name())) {
                     results.add(failed(
                             topic.name(),
@@ -68,22 +68,22 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
             }
             try {
                 Result result = create(
-                        view,
-                        draft,
-                        homes,
+                        context,
+                        draftBatch,
+                        logDirPlacement,
                         limit,
                         names,
-                        shown,
+                        topicConfigs,
                         policies,
                         topic,
                         ControllerSettings.PARTITIONS_PER_REQUEST_MAX - partitions);
                 partitions += result.partitions();
                 results.add(result);
-            } catch (Refusal refusal) {
-                results.add(failed(topic.name(), refusal.error()));
+            } catch (ItemRejectedException rejection) {
+                results.add(failed(topic.name(), rejection.error()));
             }
         }
-        return validateOnly ? Decision.reply(results) : Decision.of(draft.records(), results);
+        return validateOnly ? Decision.reply(results) : Decision.of(draftBatch.records(), results);
     }
 
     private static Result failed(String name, ApiError error) {
@@ -91,41 +91,41 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
     }
 
     private Result create(
-            View view,
-            Draft draft,
-            NewHomes homes,
+            CommandContext context,
+            DraftBatch draftBatch,
+            LogDirPlacement logDirPlacement,
             PartitionLimit limit,
-            TopicNames names,
-            ShownConfigs shown,
+            TopicNameValidator names,
+            CreatedTopicConfigs topicConfigs,
             PolicyVerdicts policies,
             NewTopic topic,
             int partitionsLeft)
-            throws Refusal {
-        names.validate(topic.name(), draft.image());
+            throws ItemRejectedException {
+        names.validate(topic.name(), draftBatch.image());
         ConfigResource resource = ConfigResource.topic(topic.name());
         Map<String, String> configs = new HashMap<>();
         for (Map.Entry<String, @Nullable String> config : topic.configs().entrySet()) {
-            configs.put(config.getKey(), ConfigRules.normal(ConfigRules.topicKey(config.getKey()), config.getValue()));
+            configs.put(config.getKey(), ConfigRules.normalize(ConfigRules.topicKey(config.getKey()), config.getValue()));
         }
         ConfigRules.validateTopic(topic.name(), configs);
-        List<List<Integer>> replicas = replicas(view, topic, partitionsLeft);
+        List<List<Integer>> replicas = replicas(context, topic, partitionsLeft);
         if (!configs.isEmpty()) {
             // As in Apache Kafka, AlterConfigPolicy also covers the configs that a topic is created with.
             policies.check(resource, configs);
         }
         policies.check(forPolicy(topic, replicas, configs));
         // Groups and transactions must work in a cluster that is at the limit.
-        if (!CoordinatorTopics.has(topic.name())) {
+        if (!CoordinatorTopics.contains(topic.name())) {
             limit.reserve(replicas);
         }
-        UUID id = randomId(view.random());
+        UUID id = randomId(context.random());
         List<MetadataRecord> records = new ArrayList<>();
-        records.add(Records.topic(topic.name(), id));
+        records.add(MetadataRecords.topic(topic.name(), id));
         for (int p = 0; p < replicas.size(); p++) {
-            records.add(ImageRecords.partition(id, fresh(view, homes, p, replicas.get(p))));
+            records.add(ImageRecords.partition(id, newPartition(context, logDirPlacement, p, replicas.get(p))));
         }
-        configs.forEach((key, value) -> records.add(Records.config(resource, key, value)));
-        draft.addAll(records);
+        configs.forEach((key, value) -> records.add(MetadataRecords.config(resource, key, value)));
+        draftBatch.addAll(records);
         names.created(topic.name());
         return new Result(
                 topic.name(),
@@ -133,7 +133,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                 ApiError.NONE,
                 replicas.size(),
                 replicas.getFirst().size(),
-                shown.of(topic.name(), draft.image()));
+                topicConfigs.of(topic.name(), draftBatch.image()));
     }
 
     /** The request as a policy sees it: with the defaults filled in, or with the caller's assignments. */
@@ -144,36 +144,36 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                     topic.name(), replicas.size(), (short) replicas.getFirst().size(), null, Map.copyOf(configs));
         }
         Map<Integer, List<Integer>> assignments = new HashMap<>();
-        topic.assignments().forEach(one -> assignments.put(one.partition(), List.copyOf(one.brokers())));
+        topic.assignments().forEach(assignment -> assignments.put(assignment.partition(), List.copyOf(assignment.brokers())));
         return new PolicyPlugin.NewTopic(topic.name(), null, null, Map.copyOf(assignments), Map.copyOf(configs));
     }
 
-    private static List<List<Integer>> replicas(View view, NewTopic topic, int partitionsLeft) throws Refusal {
+    private static List<List<Integer>> replicas(CommandContext context, NewTopic topic, int partitionsLeft) throws ItemRejectedException {
         if (!topic.assignments().isEmpty()) {
             if (topic.partitions() != -1 || topic.replicationFactor() != -1) {
-                throw new Refusal(
+                throw new ItemRejectedException(
                         ErrorCode.INVALID_REQUEST,
                         "Topic '"
                                 + topic.name()
                                 + "' has both replica assignments and a number of partitions or a replication factor; leave those at -1.");
             }
-            limit(topic.assignments().size(), partitionsLeft);
-            return ManualAssignment.validate(view, topic.assignments(), 0);
+            checkRequestLimit(topic.assignments().size(), partitionsLeft);
+            return ManualAssignment.validate(context, topic.assignments(), 0);
         }
-        int partitions = topic.partitions() == -1 ? view.settings().numPartitions() : topic.partitions();
+        int partitions = topic.partitions() == -1 ? context.settings().numPartitions() : topic.partitions();
         if (partitions < 1) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_PARTITIONS,
                     "Number of partitions must be larger than 0, or -1 for the default; it is " + partitions + ".");
         }
-        limit(partitions, partitionsLeft);
-        int factor = topic.replicationFactor() == -1 ? view.settings().replicationFactor() : topic.replicationFactor();
-        return ReplicaPlacement.of(view).place(0, partitions, factor);
+        checkRequestLimit(partitions, partitionsLeft);
+        int factor = topic.replicationFactor() == -1 ? context.settings().replicationFactor() : topic.replicationFactor();
+        return ReplicaPlacement.of(context).place(0, partitions, factor);
     }
 
-    static void limit(int partitions, int partitionsLeft) throws Refusal {
+    static void checkRequestLimit(int partitions, int partitionsLeft) throws ItemRejectedException {
         if (partitions > partitionsLeft) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.POLICY_VIOLATION,
                     "One request may create at most "
                             + ControllerSettings.PARTITIONS_PER_REQUEST_MAX
@@ -182,8 +182,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
     }
 
     /** A partition nobody has written to: all its active replicas are in sync. */
-    static PartitionImage fresh(View view, NewHomes homes, int partition, List<Integer> replicas) {
-        List<Integer> isr = replicas.stream().filter(view::isActive).toList();
+    static PartitionImage newPartition(CommandContext context, LogDirPlacement logDirPlacement, int partition, List<Integer> replicas) {
+        List<Integer> isr = replicas.stream().filter(context::isActive).toList();
         return new PartitionImage(
                 partition,
                 replicas,
@@ -196,7 +196,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                 0,
                 0,
                 false,
-                homes.of(replicas));
+                logDirPlacement.of(replicas));
     }
 
     /**

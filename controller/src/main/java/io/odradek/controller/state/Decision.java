@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What a command comes to: {@code records}, to be committed as one batch, and the {@code reply} to
  * give once they are. Nothing has happened yet.
  *
- * <p>What is too much for one batch is several, each sound on its own: then {@code rest} is to be
+ * <p>What is too much for one batch is several, each sound on its own: then {@code continuation} is to be
  * decided as soon as the log has taken this one, and the reply of the last is the one to give. When
  * the log does not take them all, what it took stays.
  *
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 public record Decision<R>(
         List<MetadataRecord> records,
         R reply,
-        Consumer<Sessions> onAccepted,
-        @Nullable Rest<R> rest) {
+        Consumer<BrokerSessionTracker> onAccepted,
+        @Nullable Continuation<R> continuation) {
 
     /** How a command goes on. */
     @FunctionalInterface
-    interface Rest<R> {
-        Decision<R> decide(View view);
+    interface Continuation<R> {
+        Decision<R> decide(CommandContext context);
     }
 
     public Decision {
@@ -42,13 +42,13 @@ public record Decision<R>(
     /**
      * The first of several batches.
      *
-     * @param reply is never given; that of {@code rest} is
+     * @param reply is never given; that of {@code continuation} is
      */
-    static <R> Decision<R> first(List<MetadataRecord> records, R reply, Rest<R> rest) {
-        return new Decision<>(records, reply, _ -> {}, rest);
+    static <R> Decision<R> partial(List<MetadataRecord> records, R reply, Continuation<R> continuation) {
+        return new Decision<>(records, reply, _ -> {}, continuation);
     }
 
-    Decision<R> andThen(Consumer<Sessions> note) {
-        return new Decision<>(records, reply, onAccepted.andThen(note), rest);
+    Decision<R> andThen(Consumer<BrokerSessionTracker> action) {
+        return new Decision<>(records, reply, onAccepted.andThen(action), continuation);
     }
 }

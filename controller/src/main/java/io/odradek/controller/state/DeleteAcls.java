@@ -22,37 +22,37 @@ public record DeleteAcls(List<AclFilter> filters) {
     public record Result(ApiError error, List<Acl> deleted) {}
 
     /** The results answer the filters in their order. */
-    Decision<List<Result>> decide(View view) {
-        var known = new TreeMap<UUID, Acl>(view.image().access().acls());
+    Decision<List<Result>> decide(CommandContext context) {
+        var existing = new TreeMap<UUID, Acl>(context.image().access().acls());
         List<Result> results = new ArrayList<>();
-        Set<UUID> gone = new HashSet<>();
+        Set<UUID> removed = new HashSet<>();
         List<MetadataRecord> records = new ArrayList<>();
         for (AclFilter filter : filters) {
             Optional<String> problem = filter.problem();
             if (problem.isPresent()) {
-                results.add(refused(problem.get()));
+                results.add(rejected(problem.get()));
                 continue;
             }
             List<UUID> found = new ArrayList<>();
-            known.forEach((id, acl) -> {
+            existing.forEach((id, acl) -> {
                 if (filter.matches(acl)) {
                     found.add(id);
                 }
             });
-            List<UUID> fresh = found.stream().filter(id -> !gone.contains(id)).toList();
-            if (records.size() + fresh.size() > CreateAcls.CHANGES_MAX) {
-                results.add(refused("The filter finds too many ACLs for one request, which may take away %d: narrow it."
+            List<UUID> notYetRemoved = found.stream().filter(id -> !removed.contains(id)).toList();
+            if (records.size() + notYetRemoved.size() > CreateAcls.CHANGES_MAX) {
+                results.add(rejected("The filter finds too many ACLs for one request, which may take away %d: narrow it."
                         .formatted(CreateAcls.CHANGES_MAX)));
                 continue;
             }
-            fresh.forEach(id -> records.add(AccessRecords.removeAcl(id)));
-            gone.addAll(fresh);
-            results.add(new Result(ApiError.NONE, found.stream().map(known::get).toList()));
+            notYetRemoved.forEach(id -> records.add(AccessRecords.removeAcl(id)));
+            removed.addAll(notYetRemoved);
+            results.add(new Result(ApiError.NONE, found.stream().map(existing::get).toList()));
         }
         return Decision.of(records, results);
     }
 
-    private static Result refused(String message) {
+    private static Result rejected(String message) {
         return new Result(new ApiError(ErrorCode.INVALID_REQUEST, message), List.of());
     }
 }

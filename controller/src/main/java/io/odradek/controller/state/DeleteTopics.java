@@ -3,7 +3,7 @@ package io.odradek.controller.state;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.config.ReplicationKeys;
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,17 +23,17 @@ public record DeleteTopics(List<Target> topics) {
     private static final ApiError DISABLED =
             new ApiError(ErrorCode.TOPIC_DELETION_DISABLED, "Topic deletion is disabled.");
 
-    Decision<List<Result>> decide(View view) {
-        Draft draft = new Draft(view.image());
+    Decision<List<Result>> decide(CommandContext context) {
+        DraftBatch draftBatch = new DraftBatch(context.image());
         List<Result> results = new ArrayList<>();
-        boolean allowed = ReplicationKeys.DELETE_TOPIC.in(view.settings().staticConfigs());
+        boolean allowed = ReplicationKeys.DELETE_TOPIC.in(context.settings().staticConfigs());
         for (Target target : topics) {
-            results.add(allowed ? delete(draft, target) : new Result(target.name(), target.id(), DISABLED));
+            results.add(allowed ? delete(draftBatch, target) : new Result(target.name(), target.id(), DISABLED));
         }
-        return Decision.of(draft.records(), results);
+        return Decision.of(draftBatch.records(), results);
     }
 
-    private static Result delete(Draft draft, Target target) {
+    private static Result delete(DraftBatch draftBatch, Target target) {
         @Nullable String name = target.name();
         if (name != null && !target.id().equals(Uuids.ZERO)) {
             return new Result(
@@ -43,14 +43,14 @@ public record DeleteTopics(List<Target> topics) {
                             ErrorCode.INVALID_REQUEST, "Topic '" + name + "' is named by name and by id; use one."));
         }
         Optional<TopicImage> topic =
-                name != null ? draft.image().topic(name) : draft.image().topic(target.id());
+                name != null ? draftBatch.image().topic(name) : draftBatch.image().topic(target.id());
         if (topic.isEmpty()) {
             ApiError error = name != null
                     ? new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist.")
                     : new ApiError(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has id " + Uuids.toString(target.id()) + ".");
             return new Result(name, target.id(), error);
         }
-        draft.add(Records.removeTopic(topic.get().id()));
+        draftBatch.add(MetadataRecords.removeTopic(topic.get().id()));
         return new Result(topic.get().name(), topic.get().id(), ApiError.NONE);
     }
 }

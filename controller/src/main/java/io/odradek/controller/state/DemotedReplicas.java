@@ -13,31 +13,31 @@ final class DemotedReplicas {
     private DemotedReplicas() {}
 
     /** Decides one batch and replies with its size; the next review continues. */
-    static Decision<Integer> withdraw(View view) {
-        Set<Integer> demoted = view.sessions().health().demoted();
-        Set<Integer> unheard = view.sessions().unheard(view.nowMs());
-        Edits edits = new Edits(view, view::isActive);
-        Batch batch = new Batch(view);
-        for (TopicPartition tp : inSyncOn(view, demoted)) {
-            if (batch.full()) {
+    static Decision<Integer> moveOff(CommandContext context) {
+        Set<Integer> demoted = context.sessions().health().demoted();
+        Set<Integer> unresponsive = context.sessions().unresponsive(context.nowMs());
+        PartitionEditFactory partitionEditFactory = new PartitionEditFactory(context, context::isActive);
+        MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
+        for (TopicPartition tp : inSyncOn(context, demoted)) {
+            if (metadataBatchBuilder.full()) {
                 break;
             }
-            List<Integer> rest = BrokerLife.partition(view, tp).isr().stream()
+            List<Integer> healthyIsr = BrokerStateChanges.partition(context, tp).isr().stream()
                     .filter(id -> !demoted.contains(id))
                     .toList();
             // A broker that misses heartbeats may be dead, and then the demoted one is needed.
-            if (!rest.isEmpty() && Collections.disjoint(rest, unheard)) {
-                edits.of(tp).isrIfSufficient(rest).record().ifPresent(batch::add);
+            if (!healthyIsr.isEmpty() && Collections.disjoint(healthyIsr, unresponsive)) {
+                partitionEditFactory.of(tp).isrIfSufficient(healthyIsr).record().ifPresent(metadataBatchBuilder::add);
             }
         }
-        return Decision.of(batch.records(), batch.records().size());
+        return Decision.of(metadataBatchBuilder.records(), metadataBatchBuilder.records().size());
     }
 
-    private static Set<TopicPartition> inSyncOn(View view, Set<Integer> brokers) {
+    private static Set<TopicPartition> inSyncOn(CommandContext context, Set<Integer> brokers) {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         for (int id : brokers) {
-            for (TopicPartition tp : view.index().of(id)) {
-                if (BrokerLife.partition(view, tp).isr().contains(id)) {
+            for (TopicPartition tp : context.index().of(id)) {
+                if (BrokerStateChanges.partition(context, tp).isr().contains(id)) {
                     partitions.add(tp);
                 }
             }

@@ -25,8 +25,8 @@ record EffectiveConfigs(ClusterImage image, TopicConfigs configs) {
         return configs.effective(image, topic, TopicKeys.UNCLEAN_ELECTION);
     }
 
-    Candidate inForce(String topic, ResourceKey<?> key) {
-        return configs.inForce(image, topic, key);
+    Candidate effectiveCandidate(String topic, ResourceKey<?> key) {
+        return configs.effectiveCandidate(image, topic, key);
     }
 
     /** What others are shown. */
@@ -34,9 +34,9 @@ record EffectiveConfigs(ClusterImage image, TopicConfigs configs) {
         List<ConfigValue> values = new ArrayList<>();
         for (ResourceKey<?> key : TopicKeys.all().values()) {
             boolean set = image.configsOf(ConfigResource.topic(topic)).containsKey(key.name());
-            if (key.key().isShownUnset() || (set && key.key().is(Trait.OWN))) {
-                Candidate inForce = inForce(topic, key);
-                values.add(new ConfigValue(key.name(), inForce.text(), inForce.source()));
+            if (key.key().isListedWhenUnset() || (set && key.key().is(Trait.ODRADEK_ONLY))) {
+                Candidate effectiveCandidate = effectiveCandidate(topic, key);
+                values.add(new ConfigValue(key.name(), effectiveCandidate.text(), effectiveCandidate.source()));
             }
         }
         return values;

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Elects leaders at an operator's word (KIP-183, KIP-460). Leaderships that return by themselves:
- * {@link Balance}.
+ * {@link PreferredLeaderRebalance}.
  *
  * @param unclean any replica will do where there is no leader; else the preferred one
  * @param partitions by topic name
@@ -24,74 +24,74 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
 
     public record Result(Target target, ApiError error) {}
 
-    Decision<List<Result>> decide(View view) {
-        return decide(view, all ? everyone(view) : partitions, 0, List.of());
+    Decision<List<Result>> decide(CommandContext context) {
+        return decide(context, all ? allEligiblePartitions(context) : partitions, 0, List.of());
     }
 
-    private Decision<List<Result>> decide(View view, List<Target> targets, int from, List<Result> sofar) {
-        Draft draft = new Draft(view.image());
-        Batch batch = new Batch(view);
-        List<Result> results = new ArrayList<>(sofar);
+    private Decision<List<Result>> decide(CommandContext context, List<Target> targets, int from, List<Result> resultsSoFar) {
+        DraftBatch draftBatch = new DraftBatch(context.image());
+        MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
+        List<Result> results = new ArrayList<>(resultsSoFar);
         int next = from;
-        while (next < targets.size() && !batch.full()) {
+        while (next < targets.size() && !metadataBatchBuilder.full()) {
             Target target = targets.get(next++);
             try {
-                MetadataRecord record = elect(view, draft, target);
-                draft.add(record);
-                batch.add(record);
+                MetadataRecord record = elect(context, draftBatch, target);
+                draftBatch.add(record);
+                metadataBatchBuilder.add(record);
                 results.add(new Result(target, ApiError.NONE));
-            } catch (Refusal refusal) {
+            } catch (ItemRejectedException rejection) {
                 if (!all) {
-                    results.add(new Result(target, refusal.error()));
+                    results.add(new Result(target, rejection.error()));
                 }
             }
         }
         if (next == targets.size()) {
-            return Decision.of(batch.records(), results);
+            return Decision.of(metadataBatchBuilder.records(), results);
         }
-        int rest = next;
-        return Decision.first(batch.records(), results, v -> decide(v, targets, rest, results));
+        int resumeAt = next;
+        return Decision.partial(metadataBatchBuilder.records(), results, v -> decide(v, targets, resumeAt, results));
     }
 
-    private List<Target> everyone(View view) {
+    private List<Target> allEligiblePartitions(CommandContext context) {
         List<Target> targets = new ArrayList<>();
         for (TopicPartition tp :
-                unclean ? view.index().leaderless() : view.index().notPreferred()) {
-            view.image().topic(tp.topicId()).ifPresent(t -> targets.add(new Target(t.name(), tp.partition())));
+                unclean ? context.index().leaderless() : context.index().notPreferred()) {
+            context.image().topic(tp.topicId()).ifPresent(t -> targets.add(new Target(t.name(), tp.partition())));
         }
         return targets;
     }
 
-    private MetadataRecord elect(View view, Draft draft, Target target) throws Refusal {
-        Optional<TopicImage> topic = draft.image().topic(target.topic());
+    private MetadataRecord elect(CommandContext context, DraftBatch draftBatch, Target target) throws ItemRejectedException {
+        Optional<TopicImage> topic = draftBatch.image().topic(target.topic());
         int i = target.partition();
         if (topic.isEmpty() || i < 0 || i >= topic.get().partitions().size()) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + target.topic() + "-" + i + ".");
         }
         PartitionImage partition = topic.get().partitions().get(i);
         if (unclean
                 ? partition.leader() != NO_LEADER
                 : partition.leader() == partition.replicas().getFirst()) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.ELECTION_NOT_NEEDED,
                     "%s-%d is led by broker %d; no election is needed."
                             .formatted(target.topic(), i, partition.leader()));
         }
-        int minIsr = view.configs().minInsyncReplicas(target.topic());
-        PartitionEdit edit = new PartitionEdit(view, topic.get().id(), partition, minIsr, view::isActive);
-        return (unclean ? edit.electUncleanly(view::firstDirectory) : edit.election(PartitionEdit.Election.PREFERRED))
+        int minIsr = context.configs().minInsyncReplicas(target.topic());
+        PartitionEdit edit = new PartitionEdit(context, topic.get().id(), partition, minIsr, context::isActive);
+        return (unclean ? edit.electUncleanly(context::firstDirectory) : edit.election(PartitionEdit.Election.PREFERRED))
                 .record()
                 .orElseThrow(() -> unavailable(target, partition));
     }
 
-    private Refusal unavailable(Target target, PartitionImage partition) {
+    private ItemRejectedException unavailable(Target target, PartitionImage partition) {
         return unclean
-                ? new Refusal(
+                ? new ItemRejectedException(
                         ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                         "None of the replicas %s of %s-%d is running."
                                 .formatted(partition.replicas(), target.topic(), target.partition()))
-                : new Refusal(
+                : new ItemRejectedException(
                         ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
                         "Broker %d, the preferred leader of %s-%d, is not in its ISR %s, or is demoted."
                                 .formatted(

@@ -20,28 +20,28 @@ final class EligibleLeaders {
      * @param after the image with the new configs
      */
     @SuppressWarnings("ReferenceEquality") // Only saves the time of comparing one to itself.
-    static List<MetadataRecord> afterConfigChange(View view, ClusterImage after) {
+    static List<MetadataRecord> afterConfigChange(CommandContext context, ClusterImage after) {
         List<MetadataRecord> records = new ArrayList<>();
-        if (after.configs() == view.image().configs()) {
+        if (after.configs() == context.image().configs()) {
             return records;
         }
-        EffectiveConfigs before = view.configs();
-        EffectiveConfigs now = new EffectiveConfigs(after, view.settings());
-        List<TopicPartition> touched = new ArrayList<>(view.index().withElr());
-        view.index().leaderless().stream()
-                .filter(tp -> !view.index().withElr().contains(tp))
+        EffectiveConfigs before = context.configs();
+        EffectiveConfigs newConfigs = new EffectiveConfigs(after, context.settings());
+        List<TopicPartition> touched = new ArrayList<>(context.index().withElr());
+        context.index().leaderless().stream()
+                .filter(tp -> !context.index().withElr().contains(tp))
                 .forEach(touched::add);
         for (TopicPartition tp : touched) {
-            @Nullable TopicImage topic = view.image().topics().get(tp.topicId());
+            @Nullable TopicImage topic = context.image().topics().get(tp.topicId());
             if (topic == null) {
                 continue;
             }
-            boolean minIsrChanged = before.minInsyncReplicas(topic.name()) != now.minInsyncReplicas(topic.name());
-            boolean uncleanNow = !before.uncleanElection(topic.name()) && now.uncleanElection(topic.name());
+            boolean minIsrChanged = before.minInsyncReplicas(topic.name()) != newConfigs.minInsyncReplicas(topic.name());
+            boolean uncleanNow = !before.uncleanElection(topic.name()) && newConfigs.uncleanElection(topic.name());
             if (minIsrChanged || uncleanNow) {
                 PartitionImage partition = topic.partitions().get(tp.partition());
-                new PartitionEdit(view, tp.topicId(), partition, now.minInsyncReplicas(topic.name()), view::isActive)
-                        .uncleanAllowed(now.uncleanElection(topic.name()))
+                new PartitionEdit(context, tp.topicId(), partition, newConfigs.minInsyncReplicas(topic.name()), context::isActive)
+                        .uncleanAllowed(newConfigs.uncleanElection(topic.name()))
                         .record()
                         .ifPresent(records::add);
             }

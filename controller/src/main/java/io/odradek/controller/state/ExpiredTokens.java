@@ -12,20 +12,20 @@ final class ExpiredTokens {
      * Answers how many they were.
      *
      * @param wallMs since 1970
-     * @param before those of earlier batches
+     * @param removedEarlier those of earlier batches
      */
-    static Decision<Integer> remove(View view, long wallMs, int before) {
-        Batch batch = new Batch(view);
+    static Decision<Integer> remove(CommandContext context, long wallMs, int removedEarlier) {
+        MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
         for (Map.Entry<String, DelegationToken> entry :
-                view.image().access().tokens().entrySet()) {
+                context.image().access().tokens().entrySet()) {
             if (entry.getValue().isExpired(wallMs)) {
-                batch.add(TokenRecords.remove(entry.getKey()));
+                metadataBatchBuilder.add(TokenRecords.remove(entry.getKey()));
             }
-            if (batch.full()) {
-                int removed = before + batch.records().size();
-                return Decision.first(batch.records(), removed, rest -> remove(rest, wallMs, removed));
+            if (metadataBatchBuilder.full()) {
+                int removed = removedEarlier + metadataBatchBuilder.records().size();
+                return Decision.partial(metadataBatchBuilder.records(), removed, next -> remove(next, wallMs, removed));
             }
         }
-        return Decision.of(batch.records(), before + batch.records().size());
+        return Decision.of(metadataBatchBuilder.records(), removedEarlier + metadataBatchBuilder.records().size());
     }
 }

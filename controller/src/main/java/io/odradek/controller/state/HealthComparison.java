@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /** Finds the brokers that are much worse off than most others at one moment. A fault that most brokers share singles out none. */
 final class HealthComparison {
     /** How many times slower than most others a disk must be. */
-    private static final int SLOWER = 4;
+    private static final int SLOWDOWN_FACTOR = 4;
 
     private final SortedMap<Integer, HealthReport> reports;
     private final Set<Integer> demoted;
@@ -32,7 +32,7 @@ final class HealthComparison {
         reports.forEach((id, report) -> {
             // To recover, a disk must get well below the limit that it exceeded.
             long ms = demoted.contains(id) ? 2 * report.getFsyncMs() : report.getFsyncMs();
-            if (ms >= report.getSlowFsyncMs() && mostOthers(id, other -> SLOWER * other.getFsyncMs() < ms)) {
+            if (ms >= report.getSlowFsyncMs() && mostOthers(id, other -> SLOWDOWN_FACTOR * other.getFsyncMs() < ms)) {
                 outliers.put(id, Demotion.SLOW_DISK);
             } else if (report.getDiskFull() && mostOthers(id, other -> !other.getDiskFull())) {
                 outliers.put(id, Demotion.FULL_DISK);

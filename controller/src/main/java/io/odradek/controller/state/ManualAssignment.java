@@ -13,7 +13,7 @@ final class ManualAssignment {
     private ManualAssignment() {}
 
     /** The replicas of partitions {@code first} and up, in order. */
-    static List<List<Integer>> validate(View view, List<Assignment> assignments, int first) throws Refusal {
+    static List<List<Integer>> validate(CommandContext context, List<Assignment> assignments, int first) throws ItemRejectedException {
         Map<Integer, List<Integer>> byPartition = new TreeMap<>();
         for (Assignment assignment : assignments) {
             if (byPartition.put(assignment.partition(), assignment.brokers()) != null) {
@@ -30,7 +30,7 @@ final class ManualAssignment {
                         + (first + replicas.size())
                         + " is missing.");
             }
-            validate(view, partition, entry.getValue());
+            validate(context, partition, entry.getValue());
             if (!replicas.isEmpty()
                     && replicas.getFirst().size() != entry.getValue().size()) {
                 throw invalid("Partition %d has %d replicas, partition %d has %d; all must have as many."
@@ -45,15 +45,15 @@ final class ManualAssignment {
         return replicas;
     }
 
-    static void validate(View view, int partition, List<Integer> brokers) throws Refusal {
-        validateBrokers(view, "Partition " + partition, brokers);
-        if (brokers.stream().noneMatch(view::isActive)) {
+    static void validate(CommandContext context, int partition, List<Integer> brokers) throws ItemRejectedException {
+        validateBrokers(context, "Partition " + partition, brokers);
+        if (brokers.stream().noneMatch(context::isActive)) {
             throw invalid("All brokers assigned to partition " + partition + " are fenced or stopping.");
         }
     }
 
     /** Some brokers, each once, all registered: they need not run. */
-    static void validateBrokers(View view, String name, List<Integer> brokers) throws Refusal {
+    static void validateBrokers(CommandContext context, String name, List<Integer> brokers) throws ItemRejectedException {
         if (brokers.isEmpty()) {
             throw invalid(name + " is assigned to no broker.");
         }
@@ -62,13 +62,13 @@ final class ManualAssignment {
             if (!seen.add(broker)) {
                 throw invalid(name + " names broker " + broker + " twice.");
             }
-            if (!view.image().brokers().containsKey(broker)) {
+            if (!context.image().brokers().containsKey(broker)) {
                 throw invalid(name + " is assigned to broker " + broker + ", which is not registered.");
             }
         }
     }
 
-    private static Refusal invalid(String message) {
-        return new Refusal(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
+    private static ItemRejectedException invalid(String message) {
+        return new ItemRejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
     }
 }

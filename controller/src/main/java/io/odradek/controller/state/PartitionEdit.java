@@ -5,7 +5,7 @@ import static io.odradek.controller.image.Uuids.toProto;
 
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.ReplicaReport;
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
@@ -46,13 +46,13 @@ final class PartitionEdit {
         UNCLEAN
     }
 
-    private final View view;
+    private final CommandContext context;
     private final UUID topicId;
     private final PartitionImage old;
     private final int minInsyncReplicas;
-    private final Activity activity;
-    private Set<Integer> distrusted = Set.of();
-    private Set<Integer> older = Set.of();
+    private final ActiveReplicaFilter activeReplicas;
+    private Set<Integer> lostData = Set.of();
+    private Set<Integer> staleDisk = Set.of();
     private List<Integer> replicas;
     private List<Integer> adding;
     private List<Integer> removing;
@@ -69,14 +69,14 @@ final class PartitionEdit {
     private IntFunction<UUID> emptyDirectory = _ -> PartitionImage.UNASSIGNED;
 
     /**
-     * @param activity who may lead, as it is once this decision is taken
+     * @param activeReplicas who may lead, as it is once this decision is taken
      */
-    PartitionEdit(View view, UUID topicId, PartitionImage old, int minInsyncReplicas, Activity activity) {
-        this.view = view;
+    PartitionEdit(CommandContext context, UUID topicId, PartitionImage old, int minInsyncReplicas, ActiveReplicaFilter activeReplicas) {
+        this.context = context;
         this.topicId = topicId;
         this.old = old;
         this.minInsyncReplicas = minInsyncReplicas;
-        this.activity = activity;
+        this.activeReplicas = activeReplicas;
         this.replicas = old.replicas();
         this.adding = old.addingReplicas();
         this.removing = old.removingReplicas();
@@ -89,18 +89,18 @@ final class PartitionEdit {
      *
      * @param to all replicas from now on: those to stay first, in their order of preference
      */
-    PartitionEdit replicas(List<Integer> to, List<Integer> nowAdding, List<Integer> nowRemoving) {
+    PartitionEdit replicas(List<Integer> to, List<Integer> newAdding, List<Integer> newRemoving) {
         replicas = List.copyOf(to);
-        adding = List.copyOf(nowAdding);
-        removing = List.copyOf(nowRemoving);
+        adding = List.copyOf(newAdding);
+        removing = List.copyOf(newRemoving);
         return this;
     }
 
     /** Where the replicas begin that were not there before. */
-    PartitionEdit beginIn(NewHomes homes) {
+    PartitionEdit placeNewReplicas(LogDirPlacement logDirPlacement) {
         for (int id : replicas) {
             if (!old.isReplica(id)) {
-                assignments.put(id, homes.choose(id));
+                assignments.put(id, logDirPlacement.choose(id));
             }
         }
         return this;
@@ -126,13 +126,13 @@ final class PartitionEdit {
         return assignments.getOrDefault(brokerId, old.directory(brokerId));
     }
 
-    private boolean hasMoved(int brokerId) {
+    private boolean hasChangedDirectory(int brokerId) {
         UUID before = old.directory(brokerId);
         return !before.equals(PartitionImage.UNASSIGNED) && !before.equals(directory(brokerId));
     }
 
     private boolean active(int brokerId) {
-        return activity.isActive(brokerId, directory(brokerId));
+        return activeReplicas.isActive(brokerId, directory(brokerId));
     }
 
     private List<UUID> directories() {
@@ -177,11 +177,11 @@ final class PartitionEdit {
     /**
      * {@code brokers} may have lost records they had acknowledged: not in sync, not eligible.
      *
-     * @param onOlderDisks those of them of which others surely have more: no last resort either
+     * @param onStaleDisks those of them of which others surely have more: no last resort either
      */
-    PartitionEdit distrust(Set<Integer> brokers, Set<Integer> onOlderDisks) {
-        distrusted = brokers;
-        older = onOlderDisks;
+    PartitionEdit markDataLoss(Set<Integer> brokers, Set<Integer> onStaleDisks) {
+        lostData = brokers;
+        staleDisk = onStaleDisks;
         return this;
     }
 
@@ -197,21 +197,21 @@ final class PartitionEdit {
             }
         }
         recovering |= unclean;
-        if (moved(inSync)) {
+        if (isReassignmentComplete(inSync)) {
             replicas = target();
             adding = List.of();
             removing = List.of();
-            inSync = kept(inSync);
+            inSync = retainReplicas(inSync);
             leader = elect(inSync);
         }
-        boolean enough = inSync.size() >= Math.min(minInsyncReplicas, replicas.size());
+        boolean meetsMinIsr = inSync.size() >= Math.min(minInsyncReplicas, replicas.size());
         // After an unclean election the others hold another history.
-        List<Integer> elr = enough || unclean ? List.of() : eligible(inSync);
-        return difference(leader, inSync, elr, lastKnown(leader));
+        List<Integer> elr = meetsMinIsr || unclean ? List.of() : eligible(inSync);
+        return toChangeRecord(leader, inSync, elr, lastKnown(leader));
     }
 
     /** A move is over once everyone who is to stay is in sync. */
-    private boolean moved(List<Integer> inSync) {
+    private boolean isReassignmentComplete(List<Integer> inSync) {
         return (!adding.isEmpty() || !removing.isEmpty()) && inSync.containsAll(target());
     }
 
@@ -219,13 +219,13 @@ final class PartitionEdit {
         return replicas.stream().filter(id -> !removing.contains(id)).toList();
     }
 
-    /** Those of {@code some} that are replicas. */
-    private List<Integer> kept(List<Integer> some) {
-        return some.stream().filter(replicas::contains).toList();
+    /** Those of {@code brokers} that are replicas. */
+    private List<Integer> retainReplicas(List<Integer> brokers) {
+        return brokers.stream().filter(replicas::contains).toList();
     }
 
     private int elect(List<Integer> inSync) {
-        List<Integer> candidates = view.sessions().health().preferHealthy(inSync);
+        List<Integer> candidates = context.sessions().health().preferHealthy(inSync);
         int preferred = replicas.getFirst();
         if (election == Election.PREFERRED && candidates.contains(preferred)) {
             return preferred;
@@ -237,13 +237,13 @@ final class PartitionEdit {
     }
 
     private List<Integer> trustedAndActive(List<Integer> members) {
-        List<Integer> kept = new ArrayList<>(members.size());
+        List<Integer> result = new ArrayList<>(members.size());
         for (int member : members) {
-            if (active(member) && !distrusted.contains(member) && replicas.contains(member)) {
-                kept.add(member);
+            if (active(member) && !lostData.contains(member) && replicas.contains(member)) {
+                result.add(member);
             }
         }
-        return kept;
+        return result;
     }
 
     /** Who holds every committed record without being {@code inSync}. */
@@ -254,10 +254,10 @@ final class PartitionEdit {
         return eligible;
     }
 
-    private void addEligible(List<Integer> some, List<Integer> inSync, List<Integer> eligible) {
-        for (Integer replica : some) {
+    private void addEligible(List<Integer> brokers, List<Integer> inSync, List<Integer> eligible) {
+        for (Integer replica : brokers) {
             if (!inSync.contains(replica)
-                    && !distrusted.contains(replica)
+                    && !lostData.contains(replica)
                     && !eligible.contains(replica)
                     && replicas.contains(replica)) {
                 eligible.add(replica);
@@ -265,10 +265,10 @@ final class PartitionEdit {
         }
     }
 
-    /** The first replica, in their order of preference, that is active and among {@code some}. */
-    private int firstActive(List<Integer> some) {
+    /** The first replica, in their order of preference, that is active and among {@code brokers}. */
+    private int firstActive(List<Integer> brokers) {
         for (int replica : replicas) {
-            if (some.contains(replica) && active(replica)) {
+            if (brokers.contains(replica) && active(replica)) {
                 return replica;
             }
         }
@@ -298,30 +298,30 @@ final class PartitionEdit {
 
     private LogComparison compareLogs(List<Integer> candidates) {
         Map<Integer, ReplicaReport> reports = new LinkedHashMap<>();
-        long firstMs = view.nowMs();
+        long firstMs = context.nowMs();
         // Logs stand still only in an epoch without a leader.
         if (old.leader() == NO_LEADER) {
-            for (var entry : view.sessions()
+            for (var entry : context.sessions()
                     .reported()
-                    .current(view.image(), topicId, old)
+                    .current(context.image(), topicId, old)
                     .entrySet()) {
                 if (replicas.contains(entry.getKey())
                         && active(entry.getKey())
-                        && !distrusted.contains(entry.getKey())) {
+                        && !lostData.contains(entry.getKey())) {
                     reports.put(entry.getKey(), entry.getValue().report());
                     firstMs = Math.min(firstMs, entry.getValue().atMs());
                 }
             }
         }
-        boolean waited = election == Election.UNCLEAN || view.nowMs() - firstMs >= LogComparison.WAIT_MS;
+        boolean waited = election == Election.UNCLEAN || context.nowMs() - firstMs >= LogComparison.WAIT_MS;
         Set<Integer> withoutDisk = candidates.stream()
-                .filter(id -> view.isActive(id) && !view.isActive(id, directory(id)))
+                .filter(id -> context.isActive(id) && !context.isActive(id, directory(id)))
                 .collect(Collectors.toSet());
         return new LogComparison(replicas, candidates, reports, withoutDisk, waited);
     }
 
     private boolean sendsReports(int brokerId) {
-        return view.sessions().reported().sendsReports(brokerId);
+        return context.sessions().reported().sendsReports(brokerId);
     }
 
     private boolean awaitsReports(LogComparison logs) {
@@ -349,14 +349,14 @@ final class PartitionEdit {
         if (leader == NO_LEADER) {
             leader = firstActive(replicas);
         }
-        return leader == NO_LEADER && election == Election.UNCLEAN ? beginWithNothing() : leader;
+        return leader == NO_LEADER && election == Election.UNCLEAN ? electEmptyReplica() : leader;
     }
 
     /** No replica is there, but brokers are that could have one. */
-    private int beginWithNothing() {
+    private int electEmptyReplica() {
         for (int replica : replicas) {
             UUID directory = emptyDirectory.apply(replica);
-            if (activity.isActive(replica, directory)) {
+            if (activeReplicas.isActive(replica, directory)) {
                 assign(replica, directory);
                 return replica;
             }
@@ -369,53 +369,53 @@ final class PartitionEdit {
             return List.of();
         }
         List<Integer> known = old.leader() == NO_LEADER ? old.lastKnownElr() : List.of(old.leader());
-        return kept(known).stream().filter(id -> !older.contains(id)).toList();
+        return retainReplicas(known).stream().filter(id -> !staleDisk.contains(id)).toList();
     }
 
-    private Optional<MetadataRecord> difference(
+    private Optional<MetadataRecord> toChangeRecord(
             int leader, List<Integer> inSync, List<Integer> elr, List<Integer> lastKnown) {
         PartitionChangeRecord.Builder change = PartitionChangeRecord.newBuilder();
         if (leader != old.leader()) {
             change.setLeader(leader);
         }
         if (!replicas.equals(old.replicas())) {
-            change.setReplicas(Records.ints(replicas));
+            change.setReplicas(MetadataRecords.ints(replicas));
         }
         if (!adding.equals(old.addingReplicas())) {
-            change.setAddingReplicas(Records.ints(adding));
+            change.setAddingReplicas(MetadataRecords.ints(adding));
         }
         if (!removing.equals(old.removingReplicas())) {
-            change.setRemovingReplicas(Records.ints(removing));
+            change.setRemovingReplicas(MetadataRecords.ints(removing));
         }
         // What a leader knows of a replica that left must not count if it ever comes back.
         if (leader == old.leader() && (bumpLeaderEpoch || !replicas.containsAll(old.replicas()))) {
             change.setLeaderEpochBump(true);
         }
         // Its log was closed for a moment: whoever follows it has to begin anew.
-        if (leader == old.leader() && hasMoved(leader)) {
+        if (leader == old.leader() && hasChangedDirectory(leader)) {
             change.setLeaderEpochBump(true);
         }
         if (!inSync.equals(old.isr())) {
-            change.setIsr(Records.ints(inSync));
+            change.setIsr(MetadataRecords.ints(inSync));
         }
         if (!elr.equals(old.eligibleLeaderReplicas())) {
-            change.setEligibleLeaderReplicas(Records.ints(elr));
+            change.setEligibleLeaderReplicas(MetadataRecords.ints(elr));
         }
         if (!lastKnown.equals(old.lastKnownElr())) {
-            change.setLastKnownElr(Records.ints(lastKnown));
+            change.setLastKnownElr(MetadataRecords.ints(lastKnown));
         }
         if (unclean || recovering != old.recovering()) {
             change.setLeaderRecoveryState(recovering ? 1 : 0);
         }
         List<UUID> directories = directories();
         if (!directories.equals(old.directories())) {
-            change.setDirectories(Records.ids(directories));
+            change.setDirectories(MetadataRecords.ids(directories));
         }
-        PartitionChangeRecord made = change.build();
-        if (made.equals(PartitionChangeRecord.getDefaultInstance())) {
+        PartitionChangeRecord built = change.build();
+        if (built.equals(PartitionChangeRecord.getDefaultInstance())) {
             return Optional.empty();
         }
-        return Optional.of(Records.partitionChange(made.toBuilder()
+        return Optional.of(MetadataRecords.partitionChange(built.toBuilder()
                 .setTopicId(toProto(topicId))
                 .setPartition(old.partition())
                 .build()));

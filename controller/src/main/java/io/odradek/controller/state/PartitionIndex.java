@@ -28,66 +28,66 @@ final class PartitionIndex {
     private final Map<UUID, Integer> byDirectory = new HashMap<>();
 
     /** By preferred leader: how many, how many others lead, and which of these it could lead. */
-    private final Map<Integer, Integer> preferences = new HashMap<>();
+    private final Map<Integer, Integer> preferredCount = new HashMap<>();
 
-    private final Map<Integer, Integer> away = new HashMap<>();
-    private final Map<Integer, Set<TopicPartition>> ableToReturn = new HashMap<>();
+    private final Map<Integer, Integer> ledByOthers = new HashMap<>();
+    private final Map<Integer, Set<TopicPartition>> preferredElectable = new HashMap<>();
 
     static PartitionIndex of(ClusterImage image) {
         PartitionIndex index = new PartitionIndex();
         for (TopicImage topic : image.topics().values()) {
-            topic.partitions().forEach(p -> index.follow(new TopicPartition(topic.id(), p.partition()), null, p));
+            topic.partitions().forEach(p -> index.update(new TopicPartition(topic.id(), p.partition()), null, p));
         }
         return index;
     }
 
-    void follow(ImageDelta delta) {
+    void update(ImageDelta delta) {
         for (TopicDelta topic : delta.topics().values()) {
             for (PartitionDelta partition : topic.partitions()) {
-                follow(new TopicPartition(topic.id(), partition.index()), partition.before(), partition.after());
+                update(new TopicPartition(topic.id(), partition.index()), partition.before(), partition.after());
             }
         }
     }
 
-    private void follow(TopicPartition tp, @Nullable PartitionImage old, @Nullable PartitionImage now) {
+    private void update(TopicPartition tp, @Nullable PartitionImage old, @Nullable PartitionImage current) {
         // A failover changes every partition of a broker, and the place of none.
-        boolean moves = old == null
-                || now == null
-                || !old.replicas().equals(now.replicas())
-                || !old.directories().equals(now.directories());
+        boolean placementChanged = old == null
+                || current == null
+                || !old.replicas().equals(current.replicas())
+                || !old.directories().equals(current.directories());
         if (old != null) {
             removeLeadership(tp, old);
-            if (moves) {
-                removePlace(tp, old);
+            if (placementChanged) {
+                removePlacement(tp, old);
             }
         }
-        if (now != null) {
-            addLeadership(tp, now);
-            if (moves) {
-                addPlace(tp, now);
+        if (current != null) {
+            addLeadership(tp, current);
+            if (placementChanged) {
+                addPlacement(tp, current);
             }
         }
     }
 
-    private void addPlace(TopicPartition tp, PartitionImage partition) {
+    private void addPlacement(TopicPartition tp, PartitionImage partition) {
         for (int replica : partition.replicas()) {
             byReplica.computeIfAbsent(replica, _ -> new LinkedHashSet<>()).add(tp);
         }
         partition.directories().forEach(id -> byDirectory.merge(id, 1, Integer::sum));
-        preferences.merge(partition.replicas().getFirst(), 1, Integer::sum);
+        preferredCount.merge(partition.replicas().getFirst(), 1, Integer::sum);
     }
 
     private void addLeadership(TopicPartition tp, PartitionImage partition) {
         if (partition.leader() == PartitionImage.NO_LEADER) {
             leaderless.add(tp);
-        } else if (isAway(partition)) {
+        } else if (hasNonPreferredLeader(partition)) {
             notPreferred.add(tp);
         }
-        if (isAway(partition)) {
+        if (hasNonPreferredLeader(partition)) {
             int preferred = partition.replicas().getFirst();
-            away.merge(preferred, 1, Integer::sum);
+            ledByOthers.merge(preferred, 1, Integer::sum);
             if (partition.isr().contains(preferred)) {
-                ableToReturn
+                preferredElectable
                         .computeIfAbsent(preferred, _ -> new LinkedHashSet<>())
                         .add(tp);
             }
@@ -98,15 +98,15 @@ final class PartitionIndex {
         }
     }
 
-    private static boolean isAway(PartitionImage partition) {
+    private static boolean hasNonPreferredLeader(PartitionImage partition) {
         return partition.leader() != PartitionImage.NO_LEADER
                 && partition.leader() != partition.replicas().getFirst();
     }
 
-    private void removePlace(TopicPartition tp, PartitionImage partition) {
-        preferences.computeIfPresent(partition.replicas().getFirst(), (_, n) -> n == 1 ? null : n - 1);
+    private void removePlacement(TopicPartition tp, PartitionImage partition) {
+        preferredCount.computeIfPresent(partition.replicas().getFirst(), (_, n) -> n == 1 ? null : n - 1);
         for (int replica : partition.replicas()) {
-            take(byReplica, replica, tp);
+            remove(byReplica, replica, tp);
         }
         for (UUID directory : partition.directories()) {
             byDirectory.computeIfPresent(directory, (_, n) -> n == 1 ? null : n - 1);
@@ -114,17 +114,17 @@ final class PartitionIndex {
     }
 
     private void removeLeadership(TopicPartition tp, PartitionImage partition) {
-        if (isAway(partition)) {
+        if (hasNonPreferredLeader(partition)) {
             int preferred = partition.replicas().getFirst();
-            away.computeIfPresent(preferred, (_, n) -> n == 1 ? null : n - 1);
-            take(ableToReturn, preferred, tp);
+            ledByOthers.computeIfPresent(preferred, (_, n) -> n == 1 ? null : n - 1);
+            remove(preferredElectable, preferred, tp);
         }
         leaderless.remove(tp);
         notPreferred.remove(tp);
         withElr.remove(tp);
     }
 
-    private static void take(Map<Integer, Set<TopicPartition>> sets, int broker, TopicPartition tp) {
+    private static void remove(Map<Integer, Set<TopicPartition>> sets, int broker, TopicPartition tp) {
         sets.computeIfPresent(broker, (_, set) -> {
             set.remove(tp);
             return set.isEmpty() ? null : set;
@@ -132,23 +132,23 @@ final class PartitionIndex {
     }
 
     /** Brokers that are in sync for a partition of which they are preferred, and do not lead it. */
-    Set<Integer> ableToReturn() {
-        return Collections.unmodifiableSet(ableToReturn.keySet());
+    Set<Integer> preferredElectable() {
+        return Collections.unmodifiableSet(preferredElectable.keySet());
     }
 
-    /** The partitions that are meant by {@link #ableToReturn()}. */
-    Set<TopicPartition> ableToReturn(int brokerId) {
-        return Collections.unmodifiableSet(ableToReturn.getOrDefault(brokerId, Set.of()));
+    /** The partitions that are meant by {@link #preferredElectable()}. */
+    Set<TopicPartition> preferredElectable(int brokerId) {
+        return Collections.unmodifiableSet(preferredElectable.getOrDefault(brokerId, Set.of()));
     }
 
     /** How many partitions have {@code brokerId} as their preferred leader. */
-    int preferences(int brokerId) {
-        return preferences.getOrDefault(brokerId, 0);
+    int preferredCount(int brokerId) {
+        return preferredCount.getOrDefault(brokerId, 0);
     }
 
     /** How many of these another broker leads. */
-    int away(int brokerId) {
-        return away.getOrDefault(brokerId, 0);
+    int ledByOthers(int brokerId) {
+        return ledByOthers.getOrDefault(brokerId, 0);
     }
 
     /** Partitions with a replica on {@code brokerId}. */
@@ -157,7 +157,7 @@ final class PartitionIndex {
     }
 
     /** How many replicas are in a log directory. */
-    int in(UUID directory) {
+    int replicaCount(UUID directory) {
         return byDirectory.getOrDefault(directory, 0);
     }
 

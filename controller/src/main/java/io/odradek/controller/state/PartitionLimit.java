@@ -13,20 +13,20 @@ final class PartitionLimit {
     private final long max;
     private final Map<Integer, Integer> reserved = new HashMap<>();
 
-    PartitionLimit(View view) {
-        this.index = view.index();
-        this.max = view.settings().brokerPartitionsMax();
+    PartitionLimit(CommandContext context) {
+        this.index = context.index();
+        this.max = context.settings().brokerPartitionsMax();
     }
 
     /** Counts the new replicas of some partitions: all of them, or none if a broker would exceed the limit. */
-    void reserve(List<List<Integer>> partitions) throws Refusal {
+    void reserve(List<List<Integer>> partitions) throws ItemRejectedException {
         Map<Integer, Integer> added = new TreeMap<>();
         partitions.forEach(replicas -> replicas.forEach(broker -> added.merge(broker, 1, Integer::sum)));
         for (Map.Entry<Integer, Integer> entry : added.entrySet()) {
             int broker = entry.getKey();
             int total = index.of(broker).size() + reserved.getOrDefault(broker, 0) + entry.getValue();
             if (total > max) {
-                throw new Refusal(
+                throw new ItemRejectedException(
                         ErrorCode.POLICY_VIOLATION,
                         "Broker %d would host %d partitions, more than %s=%d. Delete or reassign partitions, or raise the heap or that setting on the controllers."
                                 .formatted(

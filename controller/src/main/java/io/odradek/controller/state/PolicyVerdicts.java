@@ -40,11 +40,11 @@ public final class PolicyVerdicts {
         return configs;
     }
 
-    void check(NewTopic topic) throws Refusal {
+    void check(NewTopic topic) throws ItemRejectedException {
         topics.check(topic);
     }
 
-    void check(ConfigResource resource, Map<String, ? extends @Nullable String> changed) throws Refusal {
+    void check(ConfigResource resource, Map<String, ? extends @Nullable String> changed) throws ItemRejectedException {
         configs.check(new ConfigChange(
                 (byte) resource.type().code(), resource.name(), Collections.unmodifiableMap(new HashMap<>(changed))));
     }
@@ -74,19 +74,19 @@ public final class PolicyVerdicts {
             }
         }
 
-        private void check(T item) throws Refusal {
+        private void check(T item) throws ItemRejectedException {
             if (!configured) {
                 return;
             }
             if (!violations.containsKey(item)) {
                 pending.add(item);
-                throw new Refusal(
+                throw new ItemRejectedException(
                         ErrorCode.POLICY_VIOLATION,
                         "The resource changed while the policy was validating this request. Retry the request.");
             }
             Optional<String> violation = violations.get(item);
             if (violation.isPresent()) {
-                throw new Refusal(ErrorCode.POLICY_VIOLATION, violation.get());
+                throw new ItemRejectedException(ErrorCode.POLICY_VIOLATION, violation.get());
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.odradek.controller.state;
 
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 
@@ -12,18 +12,18 @@ public final class ProducerIds {
 
     public record Reply(ApiError error, long firstProducerId, int count) {}
 
-    static Decision<Reply> allocate(View view, int brokerId, long brokerEpoch) {
-        ApiError error = BrokerEpochs.check(view, brokerId, brokerEpoch);
+    static Decision<Reply> allocate(CommandContext context, int brokerId, long brokerEpoch) {
+        ApiError error = BrokerEpochs.check(context, brokerId, brokerEpoch);
         if (error.isError()) {
             return Decision.reply(new Reply(error, -1, 0));
         }
-        long first = view.image().nextProducerId();
+        long first = context.image().nextProducerId();
         if (first > Long.MAX_VALUE - BLOCK) {
             return Decision.reply(
                     new Reply(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, "All producer ids are used up."), -1, 0));
         }
         return Decision.of(
-                List.of(Records.producerIds(brokerId, brokerEpoch, first + BLOCK)),
+                List.of(MetadataRecords.producerIds(brokerId, brokerEpoch, first + BLOCK)),
                 new Reply(ApiError.NONE, first, BLOCK));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 final class Reassignments {
     private Reassignments() {}
 
-    static boolean isMoving(PartitionImage partition) {
+    static boolean isReassigning(PartitionImage partition) {
         return !partition.addingReplicas().isEmpty()
                 || !partition.removingReplicas().isEmpty();
     }
@@ -27,8 +27,8 @@ final class Reassignments {
         return without(partition.replicas(), partition.addingReplicas());
     }
 
-    private static List<Integer> without(List<Integer> some, List<Integer> others) {
-        return some.stream().filter(id -> !others.contains(id)).toList();
+    private static List<Integer> without(List<Integer> replicas, List<Integer> excluded) {
+        return replicas.stream().filter(id -> !excluded.contains(id)).toList();
     }
 
     /**
@@ -36,15 +36,15 @@ final class Reassignments {
      * an unclean election could give the partition a leader, and that is not allowed or could elect
      * nobody.
      */
-    static void mayDropTo(View view, String name, PartitionImage now, List<Integer> replicas, boolean uncleanAllowed)
-            throws Refusal {
-        List<Integer> holders = now.isr();
+    static void checkKeepsCommittedData(CommandContext context, String name, PartitionImage current, List<Integer> replicas, boolean uncleanAllowed)
+            throws ItemRejectedException {
+        List<Integer> holders = current.isr();
         if (holders.isEmpty()) {
-            holders = now.eligibleLeaderReplicas().isEmpty() ? now.lastKnownElr() : now.eligibleLeaderReplicas();
+            holders = current.eligibleLeaderReplicas().isEmpty() ? current.lastKnownElr() : current.eligibleLeaderReplicas();
         }
-        boolean uncleanPossible = uncleanAllowed && replicas.stream().anyMatch(view::isActive);
+        boolean uncleanPossible = uncleanAllowed && replicas.stream().anyMatch(context::isActive);
         if (!uncleanPossible && !holders.isEmpty() && Collections.disjoint(holders, replicas)) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "%s cannot go to %s now: only %s hold(s) all its records. Wait until one of the others is in sync, or allow unclean elections for the topic and lose records."
                             .formatted(name, replicas, holders));

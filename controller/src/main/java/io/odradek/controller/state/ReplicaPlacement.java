@@ -34,14 +34,14 @@ final class ReplicaPlacement {
         Map<Boolean, List<BrokerImage>> byActivity = image.brokers().values().stream()
                 .filter(isCordoned.negate())
                 .sorted(Comparator.comparingInt(BrokerImage::id))
-                .collect(Collectors.partitioningBy(b -> View.isActive(image, b.id())));
+                .collect(Collectors.partitioningBy(b -> CommandContext.isActive(image, b.id())));
         this.ring = interleave(byActivity.getOrDefault(true, List.of()));
         this.down = interleave(byActivity.getOrDefault(false, List.of()));
         this.start = ring.isEmpty() ? 0 : random.nextInt(ring.size());
     }
 
-    static ReplicaPlacement of(View view) {
-        return new ReplicaPlacement(view.image(), view.random(), broker -> NewHomes.isCordoned(view, broker));
+    static ReplicaPlacement of(CommandContext context) {
+        return new ReplicaPlacement(context.image(), context.random(), broker -> LogDirPlacement.isCordoned(context, broker));
     }
 
     /** One of each rack in turn. */
@@ -61,9 +61,9 @@ final class ReplicaPlacement {
     }
 
     /** Replicas for partitions {@code first} to {@code first + count - 1}, leader first. */
-    List<List<Integer>> place(int first, int count, int replicationFactor) throws Refusal {
+    List<List<Integer>> place(int first, int count, int replicationFactor) throws ItemRejectedException {
         if (replicationFactor < 1) {
-            throw new Refusal(
+            throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "Replication factor must be larger than 0, or -1 for the default; it is "
                             + replicationFactor
@@ -71,7 +71,7 @@ final class ReplicaPlacement {
         }
         int registered = ring.size() + down.size();
         if (replicationFactor > registered) {
-            throw unable(
+            throw placementError(
                     replicationFactor,
                     cordoned == 0
                             ? "only " + registered + " broker(s) are registered."
@@ -79,7 +79,7 @@ final class ReplicaPlacement {
                                     .formatted(registered, cordoned));
         }
         if (ring.isEmpty()) {
-            throw unable(replicationFactor, "all brokers are fenced or stopping.");
+            throw placementError(replicationFactor, "all brokers are fenced or stopping.");
         }
         List<List<Integer>> placed = new ArrayList<>(count);
         for (int p = first; p < first + count; p++) {
@@ -88,10 +88,10 @@ final class ReplicaPlacement {
         return placed;
     }
 
-    private static Refusal unable(int replicationFactor, String why) {
-        return new Refusal(
+    private static ItemRejectedException placementError(int replicationFactor, String reason) {
+        return new ItemRejectedException(
                 ErrorCode.INVALID_REPLICATION_FACTOR,
-                "Unable to replicate the partition %d time(s): %s".formatted(replicationFactor, why));
+                "Unable to replicate the partition %d time(s): %s".formatted(replicationFactor, reason));
     }
 
     private List<Integer> place(int partition, int replicationFactor) {
@@ -100,7 +100,7 @@ final class ReplicaPlacement {
         int shift = n > 1 ? (partition / n) % (n - 1) : 0;
         List<Integer> replicas = new ArrayList<>(replicationFactor);
         Map<String, Integer> perRack = new HashMap<>();
-        take(ring.get(leader), replicas, perRack);
+        addReplica(ring.get(leader), replicas, perRack);
         List<BrokerImage> others = rotated(rotated(ring, leader).subList(1, n), shift);
         fill(others, Math.min(replicationFactor, n), replicas, perRack);
         fill(rotated(down, partition), replicationFactor, replicas, perRack);
@@ -111,7 +111,7 @@ final class ReplicaPlacement {
     private static void fill(
             List<BrokerImage> candidates, int count, List<Integer> replicas, Map<String, Integer> perRack) {
         while (replicas.size() < count) {
-            take(next(candidates, replicas, perRack), replicas, perRack);
+            addReplica(next(candidates, replicas, perRack), replicas, perRack);
         }
     }
 
@@ -129,7 +129,7 @@ final class ReplicaPlacement {
                 .orElseThrow();
     }
 
-    private static void take(BrokerImage broker, List<Integer> replicas, Map<String, Integer> perRack) {
+    private static void addReplica(BrokerImage broker, List<Integer> replicas, Map<String, Integer> perRack) {
         replicas.add(broker.id());
         perRack.merge(broker.rack(), 1, Integer::sum);
     }

@@ -12,43 +12,43 @@ import java.util.stream.Stream;
 final class ReplicaRecovery {
     private ReplicaRecovery() {}
 
-    static Decision<Boolean> decide(View view) {
-        return decide(view, view.sessions().reported().takeDue(view.image(), view.nowMs()));
+    static Decision<Boolean> decide(CommandContext context) {
+        return decide(context, context.sessions().reported().takeDue(context.image(), context.nowMs()));
     }
 
-    private static Decision<Boolean> decide(View view, List<TopicPartition> due) {
-        Edits edits = new Edits(view, view::isActive);
-        Batch batch = new Batch(view);
+    private static Decision<Boolean> decide(CommandContext context, List<TopicPartition> due) {
+        PartitionEditFactory partitionEditFactory = new PartitionEditFactory(context, context::isActive);
+        MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
         int next = 0;
-        while (next < due.size() && !batch.full()) {
+        while (next < due.size() && !metadataBatchBuilder.full()) {
             TopicPartition tp = due.get(next++);
-            edit(view, tp, edits.of(tp)).record().ifPresent(batch::add);
+            edit(context, tp, partitionEditFactory.of(tp)).record().ifPresent(metadataBatchBuilder::add);
         }
-        List<TopicPartition> rest = due.subList(next, due.size());
-        return rest.isEmpty()
-                ? Decision.of(batch.records(), true)
-                : Decision.first(batch.records(), true, later -> decide(later, rest));
+        List<TopicPartition> remaining = due.subList(next, due.size());
+        return remaining.isEmpty()
+                ? Decision.of(metadataBatchBuilder.records(), true)
+                : Decision.partial(metadataBatchBuilder.records(), true, later -> decide(later, remaining));
     }
 
-    private static PartitionEdit edit(View view, TopicPartition tp, PartitionEdit edit) {
-        PartitionImage partition = BrokerLife.partition(view, tp);
+    private static PartitionEdit edit(CommandContext context, TopicPartition tp, PartitionEdit edit) {
+        PartitionImage partition = BrokerStateChanges.partition(context, tp);
         if (partition.leader() == PartitionImage.NO_LEADER) {
             return edit;
         }
         Set<Integer> damaged = new HashSet<>();
         List<Integer> holders = Stream.concat(partition.isr().stream(), partition.eligibleLeaderReplicas().stream())
-                .filter(id -> view.isActive(id, partition.directory(id)))
+                .filter(id -> context.isActive(id, partition.directory(id)))
                 .toList();
-        for (var entry : view.sessions()
+        for (var entry : context.sessions()
                 .reported()
-                .current(view.image(), tp.topicId(), partition)
+                .current(context.image(), tp.topicId(), partition)
                 .entrySet()) {
             ReplicaReport report = entry.getValue().report();
             if (report.condition().isAtLeast(LogCondition.CORRUPT)) {
                 damaged.add(entry.getKey());
             } else if (report.leaderLacksCommitted() && holders.contains(entry.getKey())) {
                 // The leader cannot have committed anything without this replica, so there is still one history.
-                return edit.isr(List.of(entry.getKey())).distrust(Set.of(partition.leader()), Set.of());
+                return edit.isr(List.of(entry.getKey())).markDataLoss(Set.of(partition.leader()), Set.of());
             }
         }
         if (damaged.isEmpty() || damaged.containsAll(holders)) {

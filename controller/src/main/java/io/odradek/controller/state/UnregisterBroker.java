@@ -1,7 +1,7 @@
 package io.odradek.controller.state;
 
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 /** Forgets a broker that will not come back; its replicas stay assigned to it. */
 public record UnregisterBroker(int brokerId) {
 
-    Decision<ApiError> decide(View view) {
-        @Nullable BrokerImage broker = view.image().brokers().get(brokerId);
+    Decision<ApiError> decide(CommandContext context) {
+        @Nullable BrokerImage broker = context.image().brokers().get(brokerId);
         if (broker == null) {
             return Decision.reply(
                     new ApiError(ErrorCode.BROKER_ID_NOT_REGISTERED, "Broker " + brokerId + " is not registered."));
         }
-        return BrokerLife.withdraw(
-                view, Set.of(brokerId), Departure.of(Set.of(brokerId)), ApiError.NONE, (_, withdrawn) -> {
-                    List<MetadataRecord> records = new ArrayList<>(withdrawn);
-                    records.add(Records.unregister(brokerId, broker.epoch()));
-                    return Decision.of(records, ApiError.NONE).andThen(s -> s.forget(brokerId));
+        return BrokerStateChanges.removeFromIsrs(
+                context, Set.of(brokerId), DepartingReplicas.of(Set.of(brokerId)), ApiError.NONE, (_, partitionChanges) -> {
+                    List<MetadataRecord> records = new ArrayList<>(partitionChanges);
+                    records.add(MetadataRecords.unregister(brokerId, broker.epoch()));
+                    return Decision.of(records, ApiError.NONE).andThen(s -> s.remove(brokerId));
                 });
     }
 }

@@ -30,35 +30,35 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
     public record Item(String name, int level, Direction direction) {}
 
     /** What other rules rest on; it does not come and go with a level. */
-    private static final Set<String> FIXED = Set.of("kraft.version", "eligible.leader.replicas.version");
+    private static final Set<String> IMMUTABLE_FEATURES = Set.of("kraft.version", "eligible.leader.replicas.version");
 
-    Decision<ApiError> decide(View view) {
+    Decision<ApiError> decide(CommandContext context) {
         List<MetadataRecord> records = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (Item item : features) {
             try {
                 if (!names.add(item.name())) {
-                    throw new Refusal(ErrorCode.INVALID_REQUEST, "Feature " + item.name() + " is named twice.");
+                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Feature " + item.name() + " is named twice.");
                 }
-                int now = view.image().features().getOrDefault(item.name(), 0);
-                validate(item, now);
-                if (item.level() != now) {
+                int currentLevel = context.image().features().getOrDefault(item.name(), 0);
+                validate(item, currentLevel);
+                if (item.level() != currentLevel) {
                     if (item.name().equals(SecurityLevel.FEATURE)) {
-                        validateSecurityLevel(item.level(), view.image());
+                        validateSecurityLevel(item.level(), context.image());
                     }
                     records.add(ImageRecords.feature(item.name(), item.level()));
                 }
-            } catch (Refusal refusal) {
+            } catch (ItemRejectedException rejection) {
                 return Decision.reply(new ApiError(
-                        refusal.error().code(),
+                        rejection.error().code(),
                         "The update failed for all features since the following feature had an error: "
-                                + refusal.error().message()));
+                                + rejection.error().message()));
             }
         }
         return validateOnly ? Decision.reply(ApiError.NONE) : Decision.of(records, ApiError.NONE);
     }
 
-    private static void validate(Item item, int now) throws Refusal {
+    private static void validate(Item item, int currentLevel) throws ItemRejectedException {
         FeatureLevels.@Nullable Range range = FeatureLevels.SUPPORTED.get(item.name());
         if (range == null) {
             throw invalid("This cluster has no feature "
@@ -72,37 +72,37 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
             throw invalid("Level %d of %s is not supported; levels %d to %d are."
                     .formatted(item.level(), item.name(), range.min(), range.max()));
         }
-        if (item.level() == now) {
+        if (item.level() == currentLevel) {
             return;
         }
-        if (FIXED.contains(item.name())) {
-            throw new Refusal(
+        if (IMMUTABLE_FEATURES.contains(item.name())) {
+            throw new ItemRejectedException(
                     ErrorCode.FEATURE_UPDATE_FAILED,
                     "%s is %d and stays so: %s."
                             .formatted(
                                     item.name(),
-                                    now,
+                                    currentLevel,
                                     item.name().equals("kraft.version")
                                             ? "a quorum of controller.quorum.voters has 0, one of voters in the log 1, from kafka-storage.sh format on (--standalone or --initial-controllers of a new cluster); to change the voters of a quorum at 0, change controller.quorum.voters on every controller and restart them"
                                             : "leaders are elected by it"));
         }
         switch (item.direction()) {
             case UPGRADE -> {
-                if (item.level() < now) {
+                if (item.level() < currentLevel) {
                     throw invalid("%s is %d; to lower it to %d the request must say that a downgrade is meant."
-                            .formatted(item.name(), now, item.level()));
+                            .formatted(item.name(), currentLevel, item.level()));
                 }
             }
             case SAFE_DOWNGRADE, UNSAFE_DOWNGRADE -> {
-                if (item.level() > now) {
+                if (item.level() > currentLevel) {
                     throw invalid(
-                            "%s is %d; a downgrade cannot raise it to %d.".formatted(item.name(), now, item.level()));
+                            "%s is %d; a downgrade cannot raise it to %d.".formatted(item.name(), currentLevel, item.level()));
                 }
             }
         }
     }
 
-    private static void validateSecurityLevel(int level, ClusterImage image) throws Refusal {
+    private static void validateSecurityLevel(int level, ClusterImage image) throws ItemRejectedException {
         if (level < SecurityLevel.STRICT) {
             throw invalid(SecurityLevel.FEATURE
                     + " cannot be lowered. To stop enforcing ACLs on a node, restart it with "
@@ -120,7 +120,7 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
         }
     }
 
-    private static Refusal invalid(String message) {
-        return new Refusal(ErrorCode.INVALID_UPDATE_VERSION, message);
+    private static ItemRejectedException invalid(String message) {
+        return new ItemRejectedException(ErrorCode.INVALID_UPDATE_VERSION, message);
     }
 }

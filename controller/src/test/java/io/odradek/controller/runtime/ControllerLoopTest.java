@@ -8,16 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.runtime.LivenessProbe.Verdict;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.CreateTopics;
-import io.odradek.controller.state.Heartbeat;
-import io.odradek.controller.state.Invariants;
-import io.odradek.controller.state.Patience;
-import io.odradek.controller.state.Registration;
+import io.odradek.controller.state.BrokerHeartbeat;
+import io.odradek.controller.state.MetadataInvariants;
+import io.odradek.controller.state.BrokerSessionTimeouts;
+import io.odradek.controller.state.BrokerRegistration;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,9 +36,9 @@ final class ControllerLoopTest {
     private final ControllerLoop loop = new ControllerLoop(shard, SETTINGS, new SplittableRandom(1));
     private final Map<Integer, Verdict> verdicts = new HashMap<>();
     private final List<Integer> probed = new ArrayList<>();
-    private final Watch watch = new Watch(shard, loop, (broker, answer) -> {
+    private final BrokerLivenessMonitor livenessMonitor = new BrokerLivenessMonitor(shard, loop, (broker, callback) -> {
         probed.add(broker.id());
-        answer.accept(verdicts.getOrDefault(broker.id(), Verdict.SILENT));
+        callback.accept(verdicts.getOrDefault(broker.id(), Verdict.UNKNOWN));
     });
     private final ScriptedRaft raft = new ScriptedRaft(loop);
     private long nextStream;
@@ -50,36 +50,36 @@ final class ControllerLoopTest {
         raft.commitAll();
     }
 
-    private <R> List<Answer<R>> submit(Command<R> command) {
-        List<Answer<R>> answers = new ArrayList<>();
-        loop.submit(command, answers::add);
-        return answers;
+    private <R> List<CommandResult<R>> submit(Command<R> command) {
+        List<CommandResult<R>> results = new ArrayList<>();
+        loop.submit(command, results::add);
+        return results;
     }
 
-    private <R> R done(List<Answer<R>> answers) {
+    private <R> R done(List<CommandResult<R>> results) {
         raft.commitAll();
-        assertEquals(1, answers.size());
-        if (answers.getFirst() instanceof Answer.Done<R>(R value)) {
+        assertEquals(1, results.size());
+        if (results.getFirst() instanceof CommandResult.Done<R>(R value)) {
             return value;
         }
-        throw new AssertionError(answers.toString());
+        throw new AssertionError(results.toString());
     }
 
     private long join(int id) {
         long stream = nextStream++;
-        Registration.Reply reply = done(submit(ControllerState.register(new Registration(
+        BrokerRegistration.Reply reply = done(submit(ControllerState.register(new BrokerRegistration(
                 "cluster",
                 id,
                 new UUID(id, id),
                 List.of(new BrokerImage.Endpoint("P", "h", 1, "PLAINTEXT")),
                 "",
                 List.of(),
-                new Patience(9_000, 1_500),
+                new BrokerSessionTimeouts(9_000, 1_500),
                 -1,
                 false,
                 stream))));
         done(submit(ControllerState.heartbeat(
-                new Heartbeat(id, stream, reply.brokerEpoch(), loop.committed().offset(), false, false, List.of()))));
+                new BrokerHeartbeat(id, stream, reply.brokerEpoch(), loop.committed().offset(), false, false, List.of()))));
         return stream;
     }
 
@@ -103,18 +103,18 @@ final class ControllerLoopTest {
     }
 
     @Test
-    void anAnswerWaitsForTheCommit() {
+    void aResponseWaitsForTheCommit() {
         join(1);
-        var answers = submit(create("t", 1));
-        assertTrue(answers.isEmpty());
+        var results = submit(create("t", 1));
+        assertTrue(results.isEmpty());
         assertTrue(loop.committed().topic("t").isEmpty());
         raft.commitAll();
-        assertInstanceOf(Answer.Done.class, answers.getFirst());
+        assertInstanceOf(CommandResult.Done.class, results.getFirst());
         assertTrue(loop.committed().topic("t").isPresent());
     }
 
     @Test
-    void anAnswerThatRestsOnAnUncommittedDecisionWaitsForItToo() {
+    void aResponseBasedOnAnUncommittedDecisionWaitsForItsCommit() {
         join(1);
         submit(create("t", 1));
         var second = submit(create("t", 1));
@@ -134,9 +134,9 @@ final class ControllerLoopTest {
     @Test
     void whatWasNotCommittedIsUndoneWhenLeadershipIsLost() {
         join(1);
-        var answers = submit(create("t", 1));
+        var results = submit(create("t", 1));
         raft.lose(2);
-        assertEquals(new Answer.NotLeader<List<CreateTopics.Result>>(2, 2), answers.getFirst());
+        assertEquals(new CommandResult.NotLeader<List<CreateTopics.Result>>(2, 2), results.getFirst());
         raft.truncate();
         raft.gain(3);
         raft.commitAll();
@@ -152,42 +152,42 @@ final class ControllerLoopTest {
         raft.lose(2);
         raft.commitAll();
         assertTrue(loop.committed().topic("t").isPresent());
-        var answers = submit(create("u", 1));
-        assertEquals(new Answer.NotLeader<List<CreateTopics.Result>>(2, 2), answers.getFirst());
+        var results = submit(create("u", 1));
+        assertEquals(new CommandResult.NotLeader<List<CreateTopics.Result>>(2, 2), results.getFirst());
     }
 
     @Test
     void aBusyLogLeavesNoTrace() {
         join(1);
         raft.busy = true;
-        assertInstanceOf(Answer.Busy.class, submit(create("t", 1)).getFirst());
+        assertInstanceOf(CommandResult.Busy.class, submit(create("t", 1)).getFirst());
         raft.busy = false;
         assertTrue(!done(submit(create("t", 1))).getFirst().error().isError());
     }
 
     @Test
-    void aCommandThatFailsHurtsNobodyElse() {
+    void aFailingCommandDoesNotAffectOthers() {
         Command<String> broken = (state, now, next) -> {
             throw new IllegalStateException("bug");
         };
-        assertEquals(new Answer.Failed<String>("bug"), submit(broken).getFirst());
+        assertEquals(new CommandResult.Failed<String>("bug"), submit(broken).getFirst());
         join(1);
     }
 
     @Test
-    void aBatchThatBreaksTheLawStopsTheNode() {
+    void aBatchThatViolatesAnInvariantStopsTheNode() {
         join(1);
         done(submit(create("t", 1)));
         byte[] foreign = MetadataBatch.newBuilder()
-                .addRecords(Records.fenced(1, broker(1).epoch() + 1))
+                .addRecords(MetadataRecords.fenced(1, broker(1).epoch() + 1))
                 .build()
                 .toByteArray();
         assertThrows(IllegalStateException.class, () -> loop.apply(99, 1, foreign));
         byte[] wrong = MetadataBatch.newBuilder()
-                .addRecords(Records.producerIds(1, 1, -5))
+                .addRecords(MetadataRecords.producerIds(1, 1, -5))
                 .build()
                 .toByteArray();
-        assertThrows(Invariants.Violation.class, () -> loop.apply(99, 1, wrong));
+        assertThrows(MetadataInvariants.Violation.class, () -> loop.apply(99, 1, wrong));
     }
 
     @Test
@@ -200,15 +200,15 @@ final class ControllerLoopTest {
     }
 
     @Test
-    void subscribersGetWhatTheyMissAndThenWhatComes() {
+    void subscribersCatchUpAndThenReceiveNewChanges() {
         join(1);
         RecordingSubscriber early = new RecordingSubscriber();
         loop.subscribe(early, -1);
         assertEquals(loop.committed(), early.image);
         assertEquals(1, early.updates.size(), "who knows nothing is told how things are, not how they became so");
-        var answers = submit(create("t", 1));
+        var results = submit(create("t", 1));
         assertTrue(early.image.topic("t").isEmpty());
-        done(answers);
+        done(results);
         assertEquals(loop.committed(), early.image);
         raft.lose(2);
         assertEquals(2, early.redirectedTo);
@@ -264,7 +264,7 @@ final class ControllerLoopTest {
         join(2);
         done(submit(create("t", 1, 2)));
         raft.busy = true;
-        watch.streamEnded(1, stream);
+        livenessMonitor.streamEnded(1, stream);
         shard.advanceMs(200);
         raft.busy = false;
         shard.advanceMs(100);
@@ -274,17 +274,17 @@ final class ControllerLoopTest {
     }
 
     @Test
-    void aNewLeaderFencesAtOnceWhoDiedWithItsController() {
+    void aNewLeaderImmediatelyFencesABrokerThatDiedWithItsController() {
         join(1);
         join(2);
         done(submit(create("t", 2, 1)));
         raft.lose(2);
-        watch.peerGone(2);
+        livenessMonitor.onPeerDied(2);
         raft.gain(3);
         raft.commitAll();
         assertFalse(broker(2).fenced(), "its only successor may have failed with it");
         join(1);
-        watch.fenceExpired();
+        livenessMonitor.fenceExpired();
         raft.commitAll();
         assertTrue(broker(2).fenced());
         assertEquals(1, partition("t").leader());
@@ -296,14 +296,14 @@ final class ControllerLoopTest {
         join(2);
         raft.lose(2);
         raft.gain(3);
-        watch.peerGone(2);
-        watch.peerGone(7);
+        livenessMonitor.onPeerDied(2);
+        livenessMonitor.onPeerDied(7);
         raft.commitAll();
         assertTrue(broker(2).fenced());
     }
 
     @Test
-    void theBrokerOfAFormerLeaderWhoAnswersNobodyIsFencedSoon() {
+    void theBrokerOfAnUnresponsiveFormerLeaderIsFencedEarly() {
         join(1);
         join(2);
         join(3);
@@ -319,13 +319,13 @@ final class ControllerLoopTest {
     }
 
     @Test
-    void aNewLeaderKnocksAtThoseWhoDoNotComeAndFencesOnlyTheRefused() {
+    void aNewLeaderProbesMissingBrokersAndFencesOnlyThoseThatRefuse() {
         join(1);
         join(2);
         join(3);
         raft.lose(7);
         verdicts.put(1, Verdict.REFUSED);
-        verdicts.put(2, Verdict.ANSWERED);
+        verdicts.put(2, Verdict.ACCEPTED);
         raft.gain(3);
         shard.advanceMs(299);
         assertTrue(probed.isEmpty());
@@ -343,7 +343,7 @@ final class ControllerLoopTest {
     }
 
     @Test
-    void anAnswerToAKnockOfAFormerTermIsIgnored() {
+    void aProbeResultOfAnEarlierTermIsIgnored() {
         join(1);
         verdicts.put(1, Verdict.REFUSED);
         raft.lose(2);
@@ -355,7 +355,7 @@ final class ControllerLoopTest {
     }
 
     @Test
-    void silenceIsNoticedByTheTick() {
+    void theTickDetectsAnExpiredSession() {
         join(1);
         shard.advanceMs(8_900);
         raft.commitAll();
@@ -372,16 +372,16 @@ final class ControllerLoopTest {
         ScriptedRaft log = new ScriptedRaft(foreign);
         foreign.attach(log);
         foreign.restore(9, 1, loop.snapshot());
-        IllegalStateException refusal = assertThrows(IllegalStateException.class, () -> log.gain(2));
-        assertTrue(String.valueOf(refusal.getMessage()).contains("other"));
+        IllegalStateException failure = assertThrows(IllegalStateException.class, () -> log.gain(2));
+        assertTrue(String.valueOf(failure.getMessage()).contains("other"));
     }
 
     /** It is run by the heartbeat of a broker that has nothing to do with it. */
     @Test
-    void anAnswerThatCannotBeGivenHurtsNobodyElse() {
-        loop.whenKnown(() -> {
+    void aFailingResponseCallbackDoesNotAffectOthers() {
+        loop.whenPropagated(() -> {
             throw new IllegalStateException("no such caller");
         });
-        loop.brokerHeard();
+        loop.onBrokerHeartbeat();
     }
 }

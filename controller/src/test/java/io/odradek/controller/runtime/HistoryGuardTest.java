@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.MetadataHistory;
-import io.odradek.controller.record.Records;
+import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.control.raft.AppendRequest;
 import io.odradek.wire.control.raft.RaftEnvelope;
 import java.util.List;
@@ -22,15 +22,15 @@ final class HistoryGuardTest {
 
     @Test
     void aFirstBatchThatMayNotBeCommittedCanBeReplaced() {
-        guard.inspect(3, List.of(Records.cluster("c"), MetadataHistory.record(new UUID(1, 1))), false);
+        guard.inspect(3, List.of(MetadataRecords.cluster("c"), MetadataHistory.record(new UUID(1, 1))), false);
         assertTrue(guard.admits(append(0).setHistoryId("other").build()));
-        guard.inspect(5, List.of(Records.unfenced(1, 4)), false);
+        guard.inspect(5, List.of(MetadataRecords.unfenced(1, 4)), false);
         assertFalse(guard.admits(append(0).setHistoryId("other").build()));
     }
 
     @Test
     void aLogOfAnEarlierReleaseIsProtectedAndItsControllersAreAdmitted() {
-        guard.inspect(9, List.of(Records.cluster("c")), true);
+        guard.inspect(9, List.of(MetadataRecords.cluster("c")), true);
         assertEquals(MetadataHistory.LEGACY, guard.id());
         assertFalse(guard.admits(append(9).setHistoryId("other").build()));
         assertTrue(guard.admits(append(0).build()));
@@ -38,7 +38,7 @@ final class HistoryGuardTest {
 
     @Test
     void aLeaderWithoutAHistoryCannotWriteBelowWhatIsCommitted() {
-        guard.inspect(9, List.of(Records.cluster("c")), true);
+        guard.inspect(9, List.of(MetadataRecords.cluster("c")), true);
         assertFalse(guard.admits(append(8).setHistoryId("").build()));
         assertTrue(guard.admits(append(9).setHistoryId("").build()));
     }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Applies what it is sent, as long as it has credit. */
-final class RecordingSubscriber implements Subscriber {
+final class RecordingSubscriber implements MetadataSubscriber {
     final List<MetadataUpdate> updates = new ArrayList<>();
     ClusterImage image = ClusterImage.EMPTY;
     int credit = Integer.MAX_VALUE;

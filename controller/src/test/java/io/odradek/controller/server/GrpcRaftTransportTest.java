@@ -10,8 +10,8 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.LivenessProbe;
-import io.odradek.controller.runtime.Watch;
-import io.odradek.controller.runtime.Workers;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.ControllerThreads;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus.Voter;
@@ -49,15 +49,15 @@ final class GrpcRaftTransportTest {
         final int port;
         final UUID directory;
         final List<Throwable> problems = new CopyOnWriteArrayList<>();
-        final BlockingQueue<Integer> heard = new LinkedBlockingQueue<>();
+        final BlockingQueue<Integer> senders = new LinkedBlockingQueue<>();
         final BlockingQueue<Integer> connected = new LinkedBlockingQueue<>();
         private final ShardThread shard;
         private final EventLoopGroup loops =
-                new MultiThreadIoEventLoopGroup(1, Workers.named("test-net"), NioIoHandler.newFactory());
+                new MultiThreadIoEventLoopGroup(1, ControllerThreads.named("test-net"), NioIoHandler.newFactory());
         final GrpcRaftTransport transport;
         private @Nullable ControlServer server;
 
-        Node(int id, String clusterId, int port, List<Address> bootstrap) throws IOException {
+        Node(int id, String clusterId, int port, List<ControllerEndpoint> bootstrap) throws IOException {
             this.id = id;
             this.port = port;
             this.directory = new UUID(id, port);
@@ -66,16 +66,16 @@ final class GrpcRaftTransportTest {
                 throw new AssertionError(problem);
             });
             ControllerLoop loop = new ControllerLoop(shard, ControllerSettings.of(clusterId, Map.of()), new Random(1));
-            LivenessProbe nobody = (broker, answer) -> {};
+            LivenessProbe noProbe = (broker, answer) -> {};
             transport = new GrpcRaftTransport(
                     new GrpcRaftTransport.Self(
-                            id, clusterId, Optional.of(new PeerInfo(directory, new Address("127.0.0.1", port), false))),
+                            id, clusterId, Optional.of(new RaftPeerInfo(directory, new ControllerEndpoint("127.0.0.1", port), false))),
                     List.of(),
                     bootstrap,
                     shard,
                     loops,
-                    new Watch(shard, loop, nobody),
-                    ControlAccess.OPEN.connecting());
+                    new BrokerLivenessMonitor(shard, loop, noProbe),
+                    ControlAccess.OPEN.channelCredentials());
             server = ControlServer.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                     id,
@@ -102,7 +102,7 @@ final class GrpcRaftTransportTest {
 
         @Override
         public void received(int from, RaftMessage message) {
-            heard.add(from);
+            senders.add(from);
         }
 
         @Override
@@ -126,7 +126,7 @@ final class GrpcRaftTransportTest {
         }
     }
 
-    private Node node(int id, String clusterId, int port, Address... bootstrap) throws IOException {
+    private Node node(int id, String clusterId, int port, ControllerEndpoint... bootstrap) throws IOException {
         Node node = new Node(id, clusterId, port, List.of(bootstrap));
         nodes.add(node);
         return node;
@@ -147,8 +147,8 @@ final class GrpcRaftTransportTest {
         }
     }
 
-    private static Address at(Node node) {
-        return new Address("127.0.0.1", node.port);
+    private static ControllerEndpoint at(Node node) {
+        return new ControllerEndpoint("127.0.0.1", node.port);
     }
 
     @AfterEach
@@ -156,114 +156,114 @@ final class GrpcRaftTransportTest {
         nodes.forEach(Node::close);
     }
 
-    private static int soon(BlockingQueue<Integer> told) throws InterruptedException {
-        @Nullable Integer value = told.poll(10, TimeUnit.SECONDS);
+    private static int awaitNext(BlockingQueue<Integer> queue) throws InterruptedException {
+        @Nullable Integer value = queue.poll(10, TimeUnit.SECONDS);
         assertNotNull(value, "nothing was told within 10 s");
         return value;
     }
 
     @Test
-    void whoAsksAtABootstrapAddressIsAnsweredWhereItListens() throws Exception {
+    void aNodeThatContactsABootstrapServerGetsResponsesAtItsAdvertisedAddress() throws Exception {
         Node known = node(1, "c", freePort());
-        Node stranger = node(2, "c", freePort(), at(known));
-        int pseudo = soon(stranger.connected);
-        assertEquals(stranger.transport.bootstrap().iterator().next(), pseudo);
-        stranger.send(pseudo);
-        assertEquals(2, soon(known.heard));
-        assertEquals(2, soon(known.connected));
+        Node joining = node(2, "c", freePort(), at(known));
+        int pseudo = awaitNext(joining.connected);
+        assertEquals(joining.transport.bootstrap().iterator().next(), pseudo);
+        joining.send(pseudo);
+        assertEquals(2, awaitNext(known.senders));
+        assertEquals(2, awaitNext(known.connected));
         known.send(2);
-        assertEquals(1, soon(stranger.heard));
+        assertEquals(1, awaitNext(joining.senders));
     }
 
     @Test
     void itsOwnAddressIsNoBootstrapServer() throws Exception {
         int port = freePort();
-        Node alone = node(1, "c", port, new Address("127.0.0.1", port));
+        Node alone = node(1, "c", port, new ControllerEndpoint("127.0.0.1", port));
         assertEquals(0, alone.transport.bootstrap().size());
     }
 
     @Test
-    void aVoterThatMovedIsAnsweredAtItsNewAddress() throws Exception {
+    void aVoterThatMovedGetsResponsesAtItsNewAddress() throws Exception {
         Node leader = node(1, "c", freePort());
         int formerPort = freePort();
         Node moved = node(2, "c", freePort());
         leader.reach(new Voter(2, moved.directory, "127.0.0.1", formerPort));
         moved.reach(leader.voter());
-        assertEquals(1, soon(moved.connected));
+        assertEquals(1, awaitNext(moved.connected));
         moved.send(1);
-        assertEquals(2, soon(leader.heard));
-        assertEquals(2, soon(leader.connected));
+        assertEquals(2, awaitNext(leader.senders));
+        assertEquals(2, awaitNext(leader.connected));
         leader.send(2);
-        assertEquals(1, soon(moved.heard));
+        assertEquals(1, awaitNext(moved.senders));
     }
 
     @Test
-    void anotherClustersControllerIsNotHeard() throws Exception {
+    void messagesFromAnotherClusterAreRejected() throws Exception {
         Node ours = node(1, "c", freePort());
         Node other = node(2, "d", freePort());
         other.reach(ours.voter());
-        soon(other.connected);
+        awaitNext(other.connected);
         other.send(1);
-        Node friend = node(3, "c", freePort());
-        friend.reach(ours.voter());
-        soon(friend.connected);
-        friend.send(1);
-        assertEquals(3, soon(ours.heard));
-        assertNull(ours.heard.poll());
+        Node peer = node(3, "c", freePort());
+        peer.reach(ours.voter());
+        awaitNext(peer.connected);
+        peer.send(1);
+        assertEquals(3, awaitNext(ours.senders));
+        assertNull(ours.senders.poll());
     }
 
     @Test
-    void noAddressOfAPeerStopsAnybody() throws Exception {
+    void invalidPeerAddressesDoNotStopTheNode() throws Exception {
         Node healthy = node(1, "c", freePort());
-        Node friend = node(2, "c", freePort());
-        List<Address> wrong = List.of(
-                new Address("kafka_4.invalid", 9093),
-                new Address("", 9093),
-                new Address("  ", 9093),
-                new Address("two words", 9093),
-                new Address("a/path?and#more%", 9093),
-                new Address("localhost.", 1),
-                new Address("127.0.0.1", 0),
-                new Address("127.0.0.1", 70_000),
-                new Address("127.0.0.1", -1),
-                new Address("[::1]", 1),
-                new Address("::1", 1),
-                new Address("::1::", 1),
-                new Address("[", 1));
+        Node peer = node(2, "c", freePort());
+        List<ControllerEndpoint> invalid = List.of(
+                new ControllerEndpoint("kafka_4.invalid", 9093),
+                new ControllerEndpoint("", 9093),
+                new ControllerEndpoint("  ", 9093),
+                new ControllerEndpoint("two words", 9093),
+                new ControllerEndpoint("a/path?and#more%", 9093),
+                new ControllerEndpoint("localhost.", 1),
+                new ControllerEndpoint("127.0.0.1", 0),
+                new ControllerEndpoint("127.0.0.1", 70_000),
+                new ControllerEndpoint("127.0.0.1", -1),
+                new ControllerEndpoint("[::1]", 1),
+                new ControllerEndpoint("::1", 1),
+                new ControllerEndpoint("::1::", 1),
+                new ControllerEndpoint("[", 1));
         List<Voter> voters = new ArrayList<>();
-        for (Address address : wrong) {
+        for (ControllerEndpoint address : invalid) {
             int id = 10 + voters.size();
             voters.add(new Voter(id, new UUID(id, 0), address.host(), address.port()));
         }
-        voters.add(friend.voter());
+        voters.add(peer.voter());
         healthy.reach(voters.toArray(Voter[]::new));
-        assertEquals(2, soon(healthy.connected));
+        assertEquals(2, awaitNext(healthy.connected));
         healthy.send(2);
-        assertEquals(1, soon(friend.heard));
+        assertEquals(1, awaitNext(peer.senders));
         assertEquals(List.of(), healthy.problems);
     }
 
     @Test
-    void aPeerIsFoundByWhateverNameOrAddress() throws Exception {
+    void aPeerIsReachedByHostNameOrAddress() throws Exception {
         Node one = node(1, "c", freePort());
         Node two = node(2, "c", freePort());
         for (String host : List.of("localhost", "[::ffff:127.0.0.1]", "::ffff:127.0.0.1")) {
             one.reach(new Voter(2, two.directory, host, two.port));
-            assertEquals(2, soon(one.connected), host);
+            assertEquals(2, awaitNext(one.connected), host);
         }
     }
 
     @Test
-    void whoIsReachedComesBackAtTheSameAddress() throws Exception {
+    void reconnectsToAPeerThatRestartsAtTheSameAddress() throws Exception {
         Node one = node(1, "c", freePort());
         int port = freePort();
         Node before = node(2, "c", port);
         one.reach(before.voter());
-        assertEquals(2, soon(one.connected));
+        assertEquals(2, awaitNext(one.connected));
         before.close();
         Node after = node(2, "c", port);
-        assertEquals(2, soon(one.connected));
+        assertEquals(2, awaitNext(one.connected));
         one.send(2);
-        assertEquals(1, soon(after.heard));
+        assertEquals(1, awaitNext(after.senders));
     }
 }

@@ -53,7 +53,7 @@ final class NoProxyTest {
     }
 
     @Test
-    void controlChannelsPassHttpProxiesBy() throws Exception {
+    void controlChannelsBypassHttpProxies() throws Exception {
         try (ServerSocket proxy = listen();
                 ServerSocket node = listen()) {
             proxy(Proxy.Type.HTTP, proxy);
@@ -73,7 +73,7 @@ final class NoProxyTest {
     }
 
     @Test
-    void aBrokerIsKnockedAtPastSocksProxies() throws Exception {
+    void livenessProbesBypassSocksProxies() throws Exception {
         try (ServerSocket proxy = listen();
                 ServerSocket node = listen()) {
             proxy(Proxy.Type.SOCKS, proxy);
@@ -88,7 +88,7 @@ final class NoProxyTest {
                     List.of());
             List<Verdict> verdicts = new ArrayList<>();
             new TcpLivenessProbe(Runnable::run).probe(broker, verdicts::add);
-            assertEquals(List.of(Verdict.ANSWERED), verdicts);
+            assertEquals(List.of(Verdict.ACCEPTED), verdicts);
         }
     }
 }

@@ -33,18 +33,18 @@ final class RaftVoterApisTest {
     private static final UUID DISK = new UUID(5, 5_000);
     private static final Voter ONE = new Voter(1, new UUID(1, 1_000), "one", 9093);
 
-    private boolean again;
+    private boolean isRetry;
     private List<Voter> voters = List.of(ONE);
-    private final List<VoterChange> asked = new ArrayList<>();
+    private final List<VoterChange> requested = new ArrayList<>();
     private final List<Consumer<Outcome>> waiting = new ArrayList<>();
-    private final BlockingQueue<RaftVoterApis.Answer> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<RaftVoterApis.VoterChangeResult> results = new LinkedBlockingQueue<>();
     private final ShardThread shard = new ShardThread("test", problem -> {
         throw new AssertionError(problem);
     });
-    private final RaftVoterApis apis = new RaftVoterApis(shard, new Asked(), "c", "CONTROLLER");
+    private final RaftVoterApis apis = new RaftVoterApis(shard, new RecordingRaft(), "c", "CONTROLLER");
 
     /** A quorum of one that is asked for changes. */
-    private final class Asked implements Raft {
+    private final class RecordingRaft implements Raft {
         @Override
         public Proposal propose(int term, byte[] command) {
             return new Proposal.Busy();
@@ -62,7 +62,7 @@ final class RaftVoterApisTest {
 
         @Override
         public void changeVoters(VoterChange change, Consumer<Outcome> done) {
-            asked.add(change);
+            requested.add(change);
             waiting.add(done);
         }
 
@@ -86,34 +86,34 @@ final class RaftVoterApisTest {
                         .voterDirectoryId(DISK)
                         .listeners(List.of(new AddRaftVoterRequest.Listener(listener, "two", 9094)))
                         .build(),
-                again,
-                answers::add);
+                isRetry,
+                results::add);
     }
 
     private AddRaftVoterResponse added() throws InterruptedException {
-        var reply = assertInstanceOf(RaftVoterApis.Answer.Reply.class, answers.poll(10, TimeUnit.SECONDS));
+        var reply = assertInstanceOf(RaftVoterApis.VoterChangeResult.Reply.class, results.poll(10, TimeUnit.SECONDS));
         return assertInstanceOf(AddRaftVoterResponse.class, reply.response());
     }
 
     @Test
     void aControllerIsAddedAtItsControllerListener() throws InterruptedException {
         add("c", 0, "controller");
-        assertEquals(List.of(new VoterChange.Add(new Voter(2, DISK, "two", 9094))), asked);
+        assertEquals(List.of(new VoterChange.Add(new Voter(2, DISK, "two", 9094))), requested);
         waiting.getFirst().accept(new Outcome.Done(7));
         assertEquals(ErrorCode.NONE.code(), added().errorCode());
     }
 
     @Test
-    void anotherClustersRequestAndAnAddressForClientsAreRefused() throws InterruptedException {
+    void aWrongClusterIdAndAClientListenerAreRejected() throws InterruptedException {
         add("d", 0, "CONTROLLER");
         assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID.code(), added().errorCode());
         add("c", 0, "PLAINTEXT");
         assertEquals(ErrorCode.INVALID_REQUEST.code(), added().errorCode());
-        assertEquals(List.of(), asked);
+        assertEquals(List.of(), requested);
     }
 
     @Test
-    void everyRefusalHasApachesCode() {
+    void everyRejectionHasApachesErrorCode() {
         Map<Reason, ErrorCode> codes = Map.of(
                 Reason.STATIC, ErrorCode.UNSUPPORTED_VERSION,
                 Reason.IN_PROGRESS, ErrorCode.REQUEST_TIMED_OUT,
@@ -123,7 +123,7 @@ final class RaftVoterApisTest {
                 Reason.NOT_FOUND, ErrorCode.VOTER_NOT_FOUND,
                 Reason.LAST_VOTER, ErrorCode.VOTER_NOT_FOUND);
         for (Reason reason : Reason.values()) {
-            List<RaftVoterApis.Answer> told = new ArrayList<>();
+            List<RaftVoterApis.VoterChangeResult> removalResults = new ArrayList<>();
             apis.remove(
                     RemoveRaftVoterRequest.builder()
                             .clusterId(null)
@@ -131,9 +131,9 @@ final class RaftVoterApisTest {
                             .voterDirectoryId(DISK)
                             .build(),
                     false,
-                    told::add);
+                    removalResults::add);
             waiting.getLast().accept(new Outcome.Refused(reason, "why"));
-            var reply = assertInstanceOf(RaftVoterApis.Answer.Reply.class, told.getFirst());
+            var reply = assertInstanceOf(RaftVoterApis.VoterChangeResult.Reply.class, removalResults.getFirst());
             var response = assertInstanceOf(RemoveRaftVoterResponse.class, reply.response());
             ErrorCode expected = codes.get(reason);
             assertEquals(expected, ErrorCode.forCode(response.errorCode()), reason.toString());
@@ -142,12 +142,12 @@ final class RaftVoterApisTest {
 
     /** The controller that added it, and knew the request, leads no more. */
     @Test
-    void whoAsksAgainAndFindsHisVoterThereIsToldThatItWasAdded() throws InterruptedException {
+    void aRetryThatFindsTheVoterPresentSucceeds() throws InterruptedException {
         voters = List.of(ONE, new Voter(2, DISK, "two", 9094));
         add("c", 0, "CONTROLLER");
         waiting.getLast().accept(new Outcome.Refused(Reason.DUPLICATE, "why"));
         assertEquals(ErrorCode.DUPLICATE_VOTER.code(), added().errorCode());
-        again = true;
+        isRetry = true;
         add("c", 0, "CONTROLLER");
         waiting.getLast().accept(new Outcome.Refused(Reason.DUPLICATE, "why"));
         assertEquals(ErrorCode.NONE.code(), added().errorCode());
@@ -158,14 +158,14 @@ final class RaftVoterApisTest {
     }
 
     @Test
-    void whoAsksAFollowerIsSentToTheLeader() {
+    void aFollowerRedirectsToTheLeader() {
         add("c", 0, "CONTROLLER");
         waiting.getFirst().accept(new Outcome.NotLeader(3, 9));
-        assertEquals(new RaftVoterApis.Answer.NotLeader(3, 9), answers.poll());
+        assertEquals(new RaftVoterApis.VoterChangeResult.NotLeader(3, 9), results.poll());
     }
 
     @Test
-    void whoWaitsTooLongIsToldSoOnce() throws InterruptedException {
+    void aTimeoutIsReportedExactlyOnce() throws InterruptedException {
         shard.start();
         shard.execute(() -> add("c", 20, "CONTROLLER"));
         AddRaftVoterResponse late = added();
@@ -173,9 +173,9 @@ final class RaftVoterApisTest {
         assertTrue(String.valueOf(late.errorMessage()).contains("it may still be"));
         Shard own = shard;
         own.execute(() -> waiting.getFirst().accept(new Outcome.Done(7)));
-        BlockingQueue<String> turns = new LinkedBlockingQueue<>();
-        own.execute(() -> turns.add("after"));
-        assertEquals("after", turns.poll(10, TimeUnit.SECONDS));
-        assertEquals(0, answers.size());
+        BlockingQueue<String> markers = new LinkedBlockingQueue<>();
+        own.execute(() -> markers.add("after"));
+        assertEquals("after", markers.poll(10, TimeUnit.SECONDS));
+        assertEquals(0, results.size());
     }
 }

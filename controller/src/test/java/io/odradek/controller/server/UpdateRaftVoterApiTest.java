@@ -27,8 +27,8 @@ final class UpdateRaftVoterApiTest {
     private static final KRaftVersionFeature BOTH = new KRaftVersionFeature((short) 0, (short) 1);
     private static final UpdateRaftVoterRequest GOOD = request("c", TERM, "CONTROLLER", BOTH);
 
-    private final List<VoterChange> asked = new ArrayList<>();
-    private final List<UpdateRaftVoterResponse> told = new ArrayList<>();
+    private final List<VoterChange> requested = new ArrayList<>();
+    private final List<UpdateRaftVoterResponse> responses = new ArrayList<>();
 
     /** Controller 1 of a quorum that {@code leader} leads; it makes of every change the same. */
     private UpdateRaftVoterApi api(int leader, Outcome outcome) {
@@ -51,7 +51,7 @@ final class UpdateRaftVoterApiTest {
 
             @Override
             public void changeVoters(VoterChange change, Consumer<Outcome> done) {
-                asked.add(change);
+                requested.add(change);
                 done.accept(outcome);
             }
 
@@ -70,30 +70,30 @@ final class UpdateRaftVoterApiTest {
     }
 
     private ErrorCode error(UpdateRaftVoterApi api, UpdateRaftVoterRequest request) {
-        api.update(request, told::add);
-        return ErrorCode.forCode(told.getLast().errorCode());
+        api.update(request, responses::add);
+        return ErrorCode.forCode(responses.getLast().errorCode());
     }
 
     @Test
-    void aVotersNewAddressIsWrittenDown() {
+    void aVotersNewAddressIsRecorded() {
         var api = api(1, new Outcome.Done(9));
         assertEquals(ErrorCode.NONE, error(api, GOOD));
-        assertEquals(List.of(new VoterChange.Update(new Voter(2, DISK, "moved", 9094))), asked);
-        assertEquals(new CurrentLeader(1, TERM, "one", 9093), told.getLast().currentLeader());
+        assertEquals(List.of(new VoterChange.Update(new Voter(2, DISK, "moved", 9094))), requested);
+        assertEquals(new CurrentLeader(1, TERM, "one", 9093), responses.getLast().currentLeader());
     }
 
     @Test
-    void whoAsksAFollowerIsToldWhoLeads() {
+    void aFollowerReturnsTheCurrentLeader() {
         var api = api(2, new Outcome.Done(9));
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, error(api, GOOD));
-        assertEquals(new CurrentLeader(2, TERM, "two", 9093), told.getLast().currentLeader());
+        assertEquals(new CurrentLeader(2, TERM, "two", 9093), responses.getLast().currentLeader());
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, error(api(-1, new Outcome.Done(9)), GOOD));
-        assertEquals(new CurrentLeader(-1, TERM, "", 0), told.getLast().currentLeader());
-        assertEquals(List.of(), asked);
+        assertEquals(new CurrentLeader(-1, TERM, "", 0), responses.getLast().currentLeader());
+        assertEquals(List.of(), requested);
     }
 
     @Test
-    void wrongRequestsDoNotReachTheQuorum() {
+    void invalidRequestsDoNotReachRaft() {
         var api = api(1, new Outcome.Done(9));
         assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, error(api, request("d", TERM, "CONTROLLER", BOTH)));
         assertEquals(ErrorCode.FENCED_LEADER_EPOCH, error(api, request("c", TERM - 1, "CONTROLLER", BOTH)));
@@ -101,13 +101,13 @@ final class UpdateRaftVoterApiTest {
         assertEquals(ErrorCode.INVALID_REQUEST, error(api, request("c", TERM, "PLAINTEXT", BOTH)));
         var old = new KRaftVersionFeature((short) 0, (short) 0);
         assertEquals(ErrorCode.INVALID_REQUEST, error(api, request("c", TERM, "CONTROLLER", old)));
-        var nameless = new UpdateRaftVoterRequest("c", TERM, 2, Voter.NO_DIRECTORY, GOOD.listeners(), BOTH);
-        assertEquals(ErrorCode.INVALID_REQUEST, error(api, nameless));
-        assertEquals(List.of(), asked);
+        var withoutDirectoryId = new UpdateRaftVoterRequest("c", TERM, 2, Voter.NO_DIRECTORY, GOOD.listeners(), BOTH);
+        assertEquals(ErrorCode.INVALID_REQUEST, error(api, withoutDirectoryId));
+        assertEquals(List.of(), requested);
     }
 
     @Test
-    void whatTheQuorumRefusesHasApachesCode() {
+    void raftRejectionsHaveApachesErrorCodes() {
         for (Reason reason : Reason.values()) {
             ErrorCode expected = switch (reason) {
                 case STATIC -> ErrorCode.UNSUPPORTED_VERSION;

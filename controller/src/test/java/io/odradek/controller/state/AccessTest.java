@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Quotas, credentials and features: what is kept, what is refused. */
 final class AccessTest {
-    private final Harness harness = Harness.ofThree(1);
+    private final ControllerHarness harness = ControllerHarness.ofThree(1);
 
     private ErrorCode quota(List<Part> entity, String key, @Nullable Double value) {
         return harness.run(ControllerState.alterQuotas(new AlterQuotas(
@@ -43,13 +43,13 @@ final class AccessTest {
                 .code();
     }
 
-    private void aSnapshotHasItAll() {
+    private void assertSnapshotRoundTrips() {
         ClusterImage image = harness.image();
         assertEquals(image, ClusterImage.EMPTY.apply(image.offset(), image.epoch(), ImageRecords.snapshot(image)));
     }
 
     @Test
-    void quotasAreSetAndTakenAway() {
+    void quotasAreSetAndRemoved() {
         List<Part> anna = List.of(new Part("user", "anna"), new Part("client-id", null));
         QuotaEntity entity = new QuotaEntity(Map.of("user", "anna", "client-id", ""));
         assertEquals(ErrorCode.NONE, quota(anna, "producer_byte_rate", 1024.0));
@@ -57,7 +57,7 @@ final class AccessTest {
         assertEquals(
                 Map.of("producer_byte_rate", 1024.0, "request_percentage", 12.5),
                 harness.image().access().quotas().get(entity));
-        aSnapshotHasItAll();
+        assertSnapshotRoundTrips();
         assertEquals(ErrorCode.NONE, quota(anna, "producer_byte_rate", 1024.0));
         assertTrue(harness.last.isEmpty());
         quota(anna, "producer_byte_rate", null);
@@ -66,7 +66,7 @@ final class AccessTest {
     }
 
     @Test
-    void quotasThatMakeNoSenseAreRefused() {
+    void invalidQuotasAreRejected() {
         List<Part> user = List.of(new Part("user", "anna"));
         List<Part> ip = List.of(new Part("ip", "10.0.0.1"));
         for (Double bad : List.of(0.0, -1.0, 1.5, Double.NaN)) {
@@ -100,14 +100,14 @@ final class AccessTest {
 
     /** The keys were computed from RFC 7677's example by the formulas of RFC 5802. */
     @Test
-    void aCredentialKeepsWhatChecksAPasswordAndNotTheSaltedPassword() {
+    void aCredentialStoresTheDerivedKeysAndNotTheSaltedPassword() {
         assertEquals(Map.of("user", ApiError.NONE), scram(List.of(), List.of(upsertion("user", 1, 4096))));
         ScramCredential credential =
                 Objects.requireNonNull(harness.image().access().credentials().get(new ScramUser("user", 1)));
         assertEquals("wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU=", base64(credential.serverKey()));
         assertEquals("WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY=", base64(credential.storedKey()));
         assertFalse(credential.toString().contains("ByteString"));
-        aSnapshotHasItAll();
+        assertSnapshotRoundTrips();
         assertEquals(Map.of("user", ApiError.NONE), scram(List.of(new ScramUser("user", 1)), List.of()));
         assertTrue(harness.image().access().credentials().isEmpty());
     }
@@ -117,7 +117,7 @@ final class AccessTest {
     }
 
     @Test
-    void aUserOfWhomOneChangeIsWrongIsLeftAlone() {
+    void oneInvalidChangeRejectsAllChangesOfThatUser() {
         Map<String, ApiError> results = scram(
                 List.of(new ScramUser("gone", 1)),
                 List.of(
@@ -150,13 +150,13 @@ final class AccessTest {
     }
 
     @Test
-    void featuresGoUpAndOnlyDownWhereThatIsMeant() {
+    void aFeatureDowngradeMustBeExplicit() {
         var down = new UpdateFeatures.Item("metadata.version", 30, Direction.UPGRADE);
         assertEquals(ErrorCode.INVALID_UPDATE_VERSION, update(false, down));
-        var meant = new UpdateFeatures.Item("metadata.version", 30, Direction.SAFE_DOWNGRADE);
-        assertEquals(ErrorCode.NONE, update(true, meant));
+        var explicitDowngrade = new UpdateFeatures.Item("metadata.version", 30, Direction.SAFE_DOWNGRADE);
+        assertEquals(ErrorCode.NONE, update(true, explicitDowngrade));
         assertEquals(33, harness.image().features().get("metadata.version"));
-        assertEquals(ErrorCode.NONE, update(false, meant));
+        assertEquals(ErrorCode.NONE, update(false, explicitDowngrade));
         assertEquals(30, harness.image().features().get("metadata.version"));
         assertEquals(
                 ErrorCode.INVALID_UPDATE_VERSION,
@@ -245,17 +245,17 @@ final class AccessTest {
     }
 
     @Test
-    void aclsAreKeptOnceAndTakenAwayByFilters() {
+    void aclsAreDeduplicatedAndDeletedByFilters() {
         Acl literal = acl(2, "wool", 3, "User:anna");
         Acl wildcard = acl(2, "*", 3, "User:bert");
         Acl prefix = acl(2, "wo", 4, "User:carl");
         Acl group = acl(3, "wool", 3, "User:anna");
-        var fine = List.of(ErrorCode.NONE, ErrorCode.NONE, ErrorCode.NONE, ErrorCode.NONE);
-        assertEquals(fine, create(literal, wildcard, prefix, group));
+        var allSucceeded = List.of(ErrorCode.NONE, ErrorCode.NONE, ErrorCode.NONE, ErrorCode.NONE);
+        assertEquals(allSucceeded, create(literal, wildcard, prefix, group));
         assertEquals(List.of(ErrorCode.NONE), create(literal));
         assertTrue(harness.last.isEmpty());
         assertEquals(4, harness.image().access().acls().size());
-        aSnapshotHasItAll();
+        assertSnapshotRoundTrips();
 
         assertEquals(Set.of(), delete(filter("wool", 4)));
         assertEquals(Set.of(literal), delete(filter("wool", 3)));
@@ -266,7 +266,7 @@ final class AccessTest {
     }
 
     @Test
-    void aclsThatMakeNoSenseAreRefused() {
+    void invalidAclsAreRejected() {
         Acl good = acl(2, "wool", 3, "User:anna");
         for (Acl bad : List.of(
                 acl(0, "wool", 3, "User:anna"),
@@ -286,13 +286,13 @@ final class AccessTest {
     }
 
     @Test
-    void aClusterBeginsWithTheUsersThatItWasFormattedWith() {
+    void aNewClusterHasTheUsersThatItWasFormattedWith() {
         ScramUser user = new ScramUser("broker", 2);
         ScramCredential credential = new ScramCredential(
                 ByteString.copyFromUtf8("salt"), ByteString.copyFromUtf8("a"), ByteString.copyFromUtf8("b"), 4096);
         ControllerSettings plain = ControllerSettings.of("cluster", Map.of());
         ControllerSettings settings = new ControllerSettings(
-                "cluster", Map.of(), plain.patience(), plain.features(), Map.of(user, credential));
+                "cluster", Map.of(), plain.sessionTimeouts(), plain.features(), Map.of(user, credential));
         ControllerState state = new ControllerState(ClusterImage.EMPTY, settings, new SplittableRandom(1), 0);
         List<MetadataRecord> records =
                 ControllerState.bootstrap().decide(state, 0, 0).records();

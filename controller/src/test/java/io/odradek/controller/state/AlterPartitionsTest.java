@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class AlterPartitionsTest {
-    private final Harness harness = Harness.ofThree(1);
+    private final ControllerHarness harness = ControllerHarness.ofThree(1);
     private final UUID topicId;
 
     AlterPartitionsTest() {
@@ -40,7 +40,7 @@ final class AlterPartitionsTest {
     }
 
     @Test
-    void theAnswerIsThePartitionAsItIsNow() {
+    void theResponseHasTheNewPartitionState() {
         AlterPartitions.Result result = harness.alter(item(0, 0, 1, 2));
         assertEquals(ErrorCode.NONE, result.error().code());
         assertEquals(harness.partition("t"), result.state());
@@ -50,7 +50,7 @@ final class AlterPartitionsTest {
     }
 
     @Test
-    void askingForWhatIsChangesNothing() {
+    void requestingTheCurrentIsrChangesNothing() {
         assertEquals(ErrorCode.NONE, error(item(0, 0, 3, 2, 1)));
         assertEquals(0, harness.partition("t").partitionEpoch());
     }
@@ -74,7 +74,7 @@ final class AlterPartitionsTest {
     }
 
     @Test
-    void onlyTheLeaderMayAsk() {
+    void onlyTheLeaderMayChangeTheIsr() {
         AlterPartitions byFollower = new AlterPartitions(2, harness.broker(2).epoch(), List.of(item(0, 0, 1, 2)));
         assertEquals(
                 ErrorCode.INVALID_REQUEST,
@@ -123,7 +123,7 @@ final class AlterPartitionsTest {
     }
 
     @Test
-    void whatDoesNotExistIsNamed() {
+    void unknownTopicsAndPartitionsGetTheirOwnErrors() {
         AlterPartitions.Item noTopic = new AlterPartitions.Item(new UUID(1, 2), 0, 0, 0, List.of(), false);
         AlterPartitions.Item noPartition = new AlterPartitions.Item(topicId, 7, 0, 0, List.of(), false);
         List<AlterPartitions.Result> results = harness.run(ControllerState.alterPartitions(new AlterPartitions(
@@ -135,7 +135,7 @@ final class AlterPartitionsTest {
     }
 
     @Test
-    void aRecoveredPartitionDoesNotGoBack() {
+    void aRecoveredPartitionCannotReturnToRecovering() {
         AlterPartitions.Item item =
                 new AlterPartitions.Item(topicId, 0, 0, 0, List.of(new AlterPartitions.Member(1, -1)), true);
         assertEquals(ErrorCode.INVALID_REQUEST, error(item));

@@ -13,18 +13,18 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class BrokerRegistrationTest {
-    private final Harness harness = new Harness(Map.of("min.insync.replicas", "2"));
+    private final ControllerHarness harness = new ControllerHarness(Map.of("min.insync.replicas", "2"));
 
-    private static Registration with(
-            Registration r, List<BrokerImage.Endpoint> endpoints, List<UUID> dirs, boolean unclean) {
-        return new Registration(
+    private static BrokerRegistration with(
+            BrokerRegistration r, List<BrokerImage.Endpoint> endpoints, List<UUID> dirs, boolean unclean) {
+        return new BrokerRegistration(
                 r.clusterId(),
                 r.brokerId(),
                 r.incarnationId(),
                 endpoints,
                 r.rack(),
                 dirs,
-                r.patience(),
+                r.sessionTimeouts(),
                 r.previousBrokerEpoch(),
                 unclean,
                 r.stream());
@@ -32,10 +32,10 @@ final class BrokerRegistrationTest {
 
     @Test
     void aNewBrokerStaysFencedUntilItHasReplayedItsRegistration() {
-        Registration.Reply reply = harness.register(harness.registration(1, "r", new UUID(1, 1), -1));
+        BrokerRegistration.Reply reply = harness.register(harness.registration(1, "r", new UUID(1, 1), -1));
         assertEquals(reply.brokerEpoch(), reply.unfenceAtOffset());
         assertTrue(harness.broker(1).fenced());
-        Heartbeat behind = new Heartbeat(
+        BrokerHeartbeat behind = new BrokerHeartbeat(
                 1, harness.stream(1), reply.brokerEpoch(), reply.unfenceAtOffset() - 1, false, false, List.of());
         assertTrue(harness.run(ControllerState.heartbeat(behind)).fenced());
         assertFalse(harness.heartbeat(1).fenced());
@@ -47,7 +47,7 @@ final class BrokerRegistrationTest {
     void aSecondProcessWithTheSameIdIsRefusedWhileTheFirstIsAttached() {
         harness.join(1, "");
         long epoch = harness.broker(1).epoch();
-        Registration.Reply reply = harness.register(harness.registration(1, "", new UUID(9, 9), -1));
+        BrokerRegistration.Reply reply = harness.register(harness.registration(1, "", new UUID(9, 9), -1));
         assertEquals(ErrorCode.DUPLICATE_BROKER_REGISTRATION, reply.error().code());
         assertTrue(harness.last.isEmpty());
         assertEquals(epoch, harness.broker(1).epoch());
@@ -68,7 +68,7 @@ final class BrokerRegistrationTest {
         harness.join(1, "");
         BrokerImage before = harness.broker(1);
         harness.takeover();
-        Registration.Reply reply = harness.reattach(1);
+        BrokerRegistration.Reply reply = harness.reattach(1);
         assertEquals(before.epoch(), reply.brokerEpoch());
         assertTrue(harness.last.isEmpty());
         assertEquals(before, harness.broker(1));
@@ -80,7 +80,7 @@ final class BrokerRegistrationTest {
 
     @Test
     void aProcessWhoseReplyWasLostRegistersAgainWithoutHarm() {
-        Registration first = harness.registration(1, "", new UUID(1, 1), -1);
+        BrokerRegistration first = harness.registration(1, "", new UUID(1, 1), -1);
         long epoch = harness.register(first).brokerEpoch();
         assertEquals(
                 epoch,
@@ -89,7 +89,7 @@ final class BrokerRegistrationTest {
     }
 
     @Test
-    void anotherIncarnationMayComeWhenTheKnownOneHoldsNoStreamAfterATakeover() {
+    void aNewIncarnationMayRegisterAfterAFailoverIfTheOldOneHasNoStream() {
         harness.join(1, "");
         harness.join(2, "");
         harness.create("t", 1, 2);
@@ -101,7 +101,7 @@ final class BrokerRegistrationTest {
         assertEquals(2, partition.leader());
         assertEquals(List.of(2), partition.isr());
         // The old incarnation comes late.
-        Registration old = harness.registration(1, "", new UUID(5, 5), 3);
+        BrokerRegistration old = harness.registration(1, "", new UUID(5, 5), 3);
         assertEquals(
                 ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                 harness.register(old).error().code());
@@ -111,8 +111,8 @@ final class BrokerRegistrationTest {
     void changedListenersMakeANewEpoch() {
         harness.join(1, "");
         long epoch = harness.broker(1).epoch();
-        Registration same = harness.registration(1, "", harness.incarnation(1), epoch);
-        Registration moved = with(
+        BrokerRegistration same = harness.registration(1, "", harness.incarnation(1), epoch);
+        BrokerRegistration moved = with(
                 same,
                 List.of(new BrokerImage.Endpoint("PLAINTEXT", "other", 9092, "PLAINTEXT")),
                 same.logDirs(),
@@ -123,17 +123,17 @@ final class BrokerRegistrationTest {
 
     @Test
     void aBrokerOfAnotherClusterIsRefused() {
-        Registration r = harness.registration(1, "", new UUID(1, 1), -1);
-        Registration foreign = new Registration(
-                "another", 1, r.incarnationId(), r.endpoints(), "", r.logDirs(), new Patience(0, 0), -1, false, 7);
-        Registration.Reply reply = harness.register(foreign);
+        BrokerRegistration r = harness.registration(1, "", new UUID(1, 1), -1);
+        BrokerRegistration foreign = new BrokerRegistration(
+                "another", 1, r.incarnationId(), r.endpoints(), "", r.logDirs(), new BrokerSessionTimeouts(0, 0), -1, false, 7);
+        BrokerRegistration.Reply reply = harness.register(foreign);
         assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, reply.error().code());
         assertTrue(reply.error().message().contains("another"));
     }
 
     @Test
     void aBrokerWithoutOrWithDoubledListenersIsRefused() {
-        Registration r = harness.registration(1, "", new UUID(1, 1), -1);
+        BrokerRegistration r = harness.registration(1, "", new UUID(1, 1), -1);
         BrokerImage.Endpoint one = r.endpoints().getFirst();
         for (List<BrokerImage.Endpoint> bad : List.of(List.<BrokerImage.Endpoint>of(), List.of(one, one))) {
             assertEquals(
@@ -149,13 +149,13 @@ final class BrokerRegistrationTest {
         harness.create("t", 1, 2);
         harness.die(2);
         assertEquals(List.of(2), harness.partition("t").eligibleLeaderReplicas());
-        Registration r = harness.registration(2, "", new UUID(9, 9), -1);
+        BrokerRegistration r = harness.registration(2, "", new UUID(9, 9), -1);
         harness.register(with(r, r.endpoints(), r.logDirs(), true));
         assertEquals(List.of(), harness.partition("t").eligibleLeaderReplicas());
     }
 
     @Test
-    void aBrokerWithANewDiskBeginsAnewWhereAnotherLeads() {
+    void aBrokerWithANewDiskRecreatesReplicasThatOthersLead() {
         harness.join(1, "");
         harness.join(2, "");
         harness.create("t", 1, 2);
@@ -177,7 +177,7 @@ final class BrokerRegistrationTest {
         harness.die(2);
         harness.alterIsr("t", 1);
         harness.die(1);
-        Registration.Reply reply = harness.join(1, List.of(new UUID(7, 7)), Map.of());
+        BrokerRegistration.Reply reply = harness.join(1, List.of(new UUID(7, 7)), Map.of());
         assertEquals(-1, harness.partition("t").leader());
         assertTrue(reply.warnings().getFirst().contains("without its log directory"));
         harness.die(1);
@@ -186,22 +186,22 @@ final class BrokerRegistrationTest {
     }
 
     @Test
-    void theDiskThatAnOlderCopyHadTakenThePlaceOfMayComeBack() {
+    void theOriginalDiskMayReturnAfterAnOlderCopyReplacedIt() {
         UUID disk = new UUID(1, 1);
         harness.join(1, List.of(disk), Map.of(disk, 0L));
         harness.create("t", 1);
-        long last = harness.broker(1).served().getOrDefault(disk, -1L);
+        long last = harness.broker(1).servedOffsets().getOrDefault(disk, -1L);
         harness.die(1);
         harness.join(1, List.of(disk), Map.of(disk, 1L));
         assertEquals(-1, harness.partition("t").leader());
         harness.create("u", 1);
-        long copys = harness.broker(1).served().getOrDefault(disk, -1L);
+        long copyServedOffset = harness.broker(1).servedOffsets().getOrDefault(disk, -1L);
         harness.die(1);
         harness.join(1, List.of(disk), Map.of(disk, last));
         assertEquals(1, harness.partition("t").leader());
         assertEquals(-1, harness.partition("u").leader(), "the copy has it");
         harness.die(1);
-        harness.join(1, List.of(disk), Map.of(disk, copys));
+        harness.join(1, List.of(disk), Map.of(disk, copyServedOffset));
         assertEquals(1, harness.partition("u").leader());
     }
 
@@ -210,9 +210,9 @@ final class BrokerRegistrationTest {
         UUID disk = new UUID(1, 1);
         harness.join(1, List.of(disk), Map.of(disk, 0L));
         harness.create("t", 1);
-        long last = harness.broker(1).served().getOrDefault(disk, -1L);
+        long last = harness.broker(1).servedOffsets().getOrDefault(disk, -1L);
         harness.die(1);
-        harness.begin(1, List.of(disk), Map.of(disk, 1L));
+        harness.registerFenced(1, List.of(disk), Map.of(disk, 1L));
         harness.die(1);
         assertEquals(-1, harness.partition("t").leader());
         harness.join(1, List.of(disk), Map.of(disk, last));
@@ -220,12 +220,12 @@ final class BrokerRegistrationTest {
     }
 
     @Test
-    void aDiskThatWasSetBackCountsAsBehind() {
+    void aDiskRestoredFromAnOlderCopyIsNotEligible() {
         UUID disk = new UUID(1, 1);
         harness.join(1, List.of(disk), Map.of(disk, 0L));
         harness.join(2, "");
         harness.create("t", 1, 2);
-        long backup = harness.broker(1).served().getOrDefault(disk, -1L);
+        long backup = harness.broker(1).servedOffsets().getOrDefault(disk, -1L);
         harness.die(1);
         harness.join(1, List.of(disk), Map.of(disk, backup));
         assertEquals(2, harness.partition("t").leader());
@@ -233,7 +233,7 @@ final class BrokerRegistrationTest {
         harness.die(2);
         harness.die(1);
         assertEquals(List.of(2, 1), harness.partition("t").eligibleLeaderReplicas());
-        Registration.Reply reply = harness.join(1, List.of(disk), Map.of(disk, backup));
+        BrokerRegistration.Reply reply = harness.join(1, List.of(disk), Map.of(disk, backup));
         assertTrue(reply.warnings().getFirst().contains("is older than what it had acknowledged"));
         assertEquals(-1, harness.partition("t").leader());
         harness.join(2, "");
@@ -245,7 +245,7 @@ final class BrokerRegistrationTest {
         harness.join(1, "");
         harness.create("t", 1);
         harness.die(1);
-        Registration r = harness.registration(1, "", new UUID(9, 9), -1);
+        BrokerRegistration r = harness.registration(1, "", new UUID(9, 9), -1);
         harness.register(with(r, r.endpoints(), r.logDirs(), true));
         assertEquals(-1, harness.partition("t").leader());
         assertEquals(List.of(1), harness.partition("t").lastKnownElr());

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ConfigsTest {
     private static final ConfigResource TOPIC = ConfigResource.topic("t");
 
-    private final Harness harness = Harness.ofThree(1);
+    private final ControllerHarness harness = ControllerHarness.ofThree(1);
 
     ConfigsTest() {
         harness.create("t", 1, 2, 3);
@@ -62,7 +62,7 @@ final class ConfigsTest {
 
     /** What is kept of them is passed over by nodes of the first release, which would stop. */
     @Test
-    void groupsAndMetricsSubscriptionsAreConfiguredBeforeTheyAreThere() {
+    void groupsAndMetricsSubscriptionsCanBeConfiguredBeforeTheyExist() {
         ConfigResource group = ConfigResource.group("knit/32");
         ConfigResource metrics = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "all clients");
         harness.alterConfig(group, "consumer.session.timeout.ms", Kind.SET, " 50000");
@@ -95,7 +95,7 @@ final class ConfigsTest {
                     CLIENT_METRICS | m  | match                          | client_id=[ | INVALID_CONFIG
                     CLIENT_METRICS | '' | interval.ms                    | 1000     | INVALID_REQUEST
                     """)
-    void theirValuesAreWhatApacheKafkaTakes(
+    void groupAndMetricsConfigsAreValidatedAsInApacheKafka(
             ConfigResource.Type type, String name, String key, String value, ErrorCode expected) {
         assertEquals(
                 expected,
@@ -182,7 +182,7 @@ final class ConfigsTest {
                 "message.format.version|3.0|Unknown topic config name",
                 "remote.storage.enable|true|no tiered storage",
             })
-    void badValuesAreRefusedInWords(String key, String value, String part) {
+    void invalidValuesAreRejectedWithAnExplanation(String key, String value, String part) {
         ApiError error = alter(key, Kind.SET, value);
         assertEquals(ErrorCode.INVALID_CONFIG, error.code());
         assertTrue(error.message().contains(part), error.message());
@@ -200,7 +200,7 @@ final class ConfigsTest {
                 "compression.zstd.level|-5",
                 "internal.segment.bytes|4096",
             })
-    void goodValuesAreTaken(String key, String value) {
+    void validValuesAreAccepted(String key, String value) {
         assertEquals(ErrorCode.NONE, alter(key, Kind.SET, value).code());
         assertEquals(value, configs().get(key));
     }
@@ -219,7 +219,7 @@ final class ConfigsTest {
     }
 
     @Test
-    void whatABrokerCannotFollowOrDoesNotKnowIsRefused() {
+    void staticAndUnknownBrokerConfigsAreRejected() {
         ConfigResource all = ConfigResource.brokerDefault();
         for (String key : List.of("log.roll.hours", "log.retention.hours", "num.partitions")) {
             ApiError error = harness.alterConfig(all, key, Kind.SET, "0");
@@ -274,7 +274,7 @@ final class ConfigsTest {
     }
 
     @Test
-    void onlyListsOfBrokersGrowAndShrink() {
+    void onlyListConfigsOfBrokersSupportAppendAndSubtract() {
         ConfigResource all = ConfigResource.brokerDefault();
         harness.alterConfig(all, "log.cleanup.policy", Kind.APPEND, "compact");
         assertEquals("delete,compact", harness.image().configsOf(all).get("log.cleanup.policy"));
@@ -284,7 +284,7 @@ final class ConfigsTest {
     }
 
     @Test
-    void minInsyncReplicasIsOneForAllBrokersAndStays() {
+    void minInsyncReplicasIsClusterWideAndCannotBeRemoved() {
         String key = "min.insync.replicas";
         assertEquals(
                 ErrorCode.INVALID_CONFIG,
@@ -301,7 +301,7 @@ final class ConfigsTest {
     }
 
     @Test
-    void brokerConfigsAreKeptForBrokersToUnderstand() {
+    void brokerConfigsAreValidatedAndStored() {
         assertEquals(
                 ErrorCode.NONE,
                 harness.alterConfig(ConfigResource.broker(1), "num.io.threads", Kind.SET, "9")
@@ -319,7 +319,7 @@ final class ConfigsTest {
     }
 
     @Test
-    void whatANodeIsCannotBeChangedWhileItRuns() {
+    void nodeIdentityConfigsCannotBeChangedAtRunTime() {
         for (String key : List.of("node.id", "log.dirs", "authorizer.class.name")) {
             assertEquals(
                     ErrorCode.INVALID_REQUEST,
@@ -335,9 +335,9 @@ final class ConfigsTest {
     }
 
     @Test
-    void theFirstLeaderWritesWhatTheClusterIs() {
-        Harness fresh = new Harness(Map.of("min.insync.replicas", "2"));
-        assertEquals(Harness.CLUSTER_ID, fresh.image().clusterId());
+    void theFirstLeaderWritesTheBootstrapRecords() {
+        ControllerHarness fresh = new ControllerHarness(Map.of("min.insync.replicas", "2"));
+        assertEquals(ControllerHarness.CLUSTER_ID, fresh.image().clusterId());
         assertEquals(33, fresh.image().features().get("metadata.version"));
         assertEquals(
                 "2", fresh.image().configsOf(ConfigResource.brokerDefault()).get("min.insync.replicas"));

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class ElectionTest {
-    private final Harness harness = Harness.ofThree(2);
+    private final ControllerHarness harness = ControllerHarness.ofThree(2);
 
     private ElectLeaders.Result elect(boolean unclean, String topic, int partition) {
         return harness.run(ControllerState.electLeaders(
@@ -31,14 +31,14 @@ final class ElectionTest {
     }
 
     @Test
-    void whoLeavesAnIsrThatIsLargeEnoughIsNotEligible() {
+    void aReplicaThatLeavesASufficientIsrIsNotEligible() {
         harness.create("t", 1, 2, 3);
         harness.die(3);
         assertEquals(List.of(), harness.partition("t").eligibleLeaderReplicas());
     }
 
     @Test
-    void whoLeavesAnIsrThatIsTooSmallThenIsEligible() {
+    void aReplicaThatLeavesAnIsrBelowTheMinimumIsEligible() {
         harness.create("t", 1, 2, 3);
         harness.die(3);
         harness.die(2);
@@ -53,19 +53,19 @@ final class ElectionTest {
         harness.die(3);
         harness.die(2);
         harness.die(1);
-        PartitionImage dark = harness.partition("t");
-        assertEquals(-1, dark.leader());
-        assertEquals(List.of(), dark.isr());
-        assertEquals(List.of(2, 1), dark.eligibleLeaderReplicas());
+        PartitionImage offline = harness.partition("t");
+        assertEquals(-1, offline.leader());
+        assertEquals(List.of(), offline.isr());
+        assertEquals(List.of(2, 1), offline.eligibleLeaderReplicas());
         harness.join(3, "");
         assertEquals(-1, harness.partition("t").leader());
         harness.join(2, "");
-        PartitionImage lit = harness.partition("t");
-        assertEquals(2, lit.leader());
-        assertEquals(List.of(2), lit.isr());
-        assertEquals(List.of(1), lit.eligibleLeaderReplicas());
-        assertFalse(lit.recovering());
-        assertEquals(List.of(), lit.lastKnownElr());
+        PartitionImage online = harness.partition("t");
+        assertEquals(2, online.leader());
+        assertEquals(List.of(2), online.isr());
+        assertEquals(List.of(1), online.eligibleLeaderReplicas());
+        assertFalse(online.recovering());
+        assertEquals(List.of(), online.lastKnownElr());
     }
 
     @Test
@@ -155,7 +155,7 @@ final class ElectionTest {
     }
 
     @Test
-    void thePreferredReplicaLeadsAgainWhenAsked() {
+    void thePreferredReplicaLeadsAgainOnRequest() {
         harness.create("t", 1, 2, 3);
         assertEquals(ErrorCode.ELECTION_NOT_NEEDED, elect(false, "t", 0).error().code());
         harness.die(1);
@@ -170,12 +170,12 @@ final class ElectionTest {
         assertEquals(List.of(2, 3, 1), harness.partition("t").isr());
     }
 
-    private int balance(int most) {
-        return harness.state.leadersDue(harness.nowMs) ? harness.run(ControllerState.rebalanceLeaders(most)) : 0;
+    private int balance(int maxElections) {
+        return harness.state.preferredElectionDue(harness.nowMs) ? harness.run(ControllerState.rebalanceLeaders(maxElections)) : 0;
     }
 
     @Test
-    void leadershipReturnsToABrokerThatIsInSyncAndBackForAWhile() {
+    void preferredElectionRestoresAnInSyncBrokerAfterTheDelay() {
         harness.create("t", 1, 2, 3);
         harness.die(1);
         harness.nowMs += 60_000;
@@ -191,7 +191,7 @@ final class ElectionTest {
     }
 
     @Test
-    void leadershipsDoNotReturnToABrokerThatHasJustComeBack() {
+    void preferredElectionSkipsABrokerThatHasJustReturned() {
         harness.create("t", 1, 2, 3);
         harness.die(1);
         harness.join(1, "");
@@ -203,7 +203,7 @@ final class ElectionTest {
     }
 
     @Test
-    void leadershipsReturnAFewAtATimeAndThenAllOfThem() {
+    void preferredElectionProceedsInBatchesUntilComplete() {
         for (int i = 0; i < 30; i++) {
             harness.create("t" + i, 1, 2, 3);
         }
@@ -220,7 +220,7 @@ final class ElectionTest {
     }
 
     @Test
-    void aBrokerThatLacksNoMoreThanATenthOfItsLeadershipsIsLeftAlone() {
+    void anImbalanceOfAtMostTenPercentTriggersNoElection() {
         harness.create("t0", 1, 2, 3);
         harness.die(1);
         harness.join(1, "");

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class FencingTest {
-    private final Harness harness = Harness.ofThree(2);
+    private final ControllerHarness harness = ControllerHarness.ofThree(2);
 
     @Test
     void theEndOfTheStreamFencesMovesLeadershipsAndShrinksIsrsInOneBatch() {
@@ -44,7 +44,7 @@ final class FencingTest {
     }
 
     @Test
-    void aStreamThatWasOpenedAndGivenUpLeavesTheBrokerInServiceAndWatched() {
+    void anAbandonedExtraStreamLeavesTheBrokerUnfencedAndMonitored() {
         long kept = harness.stream(1);
         harness.reattach(1);
         assertFalse(harness.state.streamEnded(1, harness.stream(1)));
@@ -83,7 +83,7 @@ final class FencingTest {
     }
 
     @Test
-    void silenceForTheSessionTimeoutFencesAndHeartbeatsKeepAlive() {
+    void theSessionTimeoutFencesOnlyBrokersWithoutHeartbeats() {
         harness.nowMs += 8_999;
         assertFalse(harness.state.hasExpired(harness.nowMs));
         harness.heartbeat(2);
@@ -96,9 +96,9 @@ final class FencingTest {
     }
 
     @Test
-    void oneThatIsSilentWhileMostOthersAreHeardIsFencedSoon() {
+    void theSuspectTimeoutAppliesWhileMostOtherBrokersAreOnTime() {
         harness.create("t", 1, 2, 3);
-        speak(1_600, 2, 3);
+        advanceWithHeartbeats(1_600, 2, 3);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
         assertEquals(2, harness.partition("t").leader());
         assertEquals(List.of(2, 3), harness.partition("t").isr());
@@ -106,55 +106,55 @@ final class FencingTest {
     }
 
     @Test
-    void manyThatAreSilentAtOnceAreGivenTheirSessions() {
-        speak(8_900, 2);
+    void manyUnresponsiveBrokersGetTheFullSessionTimeout() {
+        advanceWithHeartbeats(8_900, 2);
         assertFalse(harness.state.hasExpired(harness.nowMs));
-        speak(100, 2);
+        advanceWithHeartbeats(100, 2);
         assertEquals(Set.of(1, 3), harness.run(ControllerState.fenceExpired()));
     }
 
     @Test
-    void aControllerThatWasHeldUpItselfSuspectsNobody() {
-        speak(1_000, 1, 2, 3);
+    void aPausedControllerSuspectsNoBroker() {
+        advanceWithHeartbeats(1_000, 1, 2, 3);
         harness.nowMs += 5_000;
         harness.heartbeat(2);
         harness.heartbeat(3);
         assertFalse(harness.state.hasExpired(harness.nowMs), "1 may have spoken meanwhile");
-        speak(1_400, 2, 3);
+        advanceWithHeartbeats(1_400, 2, 3);
         assertFalse(harness.state.hasExpired(harness.nowMs));
-        speak(200, 2, 3);
+        advanceWithHeartbeats(200, 2, 3);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
     }
 
     @Test
-    void oneThatWasOnlySlowComesBackAndIsGivenMoreTime() {
-        speak(1_600, 2, 3);
+    void aSlowBrokerIsUnfencedAndGetsALongerSuspectTimeout() {
+        advanceWithHeartbeats(1_600, 2, 3);
         harness.run(ControllerState.fenceExpired());
         assertTrue(harness.broker(1).fenced());
         assertFalse(harness.heartbeat(1).fenced());
-        speak(2_900, 2, 3);
+        advanceWithHeartbeats(2_900, 2, 3);
         assertFalse(harness.state.hasExpired(harness.nowMs), "twice as long");
-        speak(200, 2, 3);
+        advanceWithHeartbeats(200, 2, 3);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
         assertFalse(harness.heartbeat(1).fenced());
-        speak(600_600, 1, 2, 3);
-        speak(1_600, 2, 3);
+        advanceWithHeartbeats(600_600, 1, 2, 3);
+        advanceWithHeartbeats(1_600, 2, 3);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()), "forgiven");
     }
 
     @Test
-    void oneThatWasFrozenForLongIsSuspectedAsSoonTheNextTime() {
-        speak(1_600, 2, 3);
+    void aLongFreezeDoesNotExtendTheSuspectTimeout() {
+        advanceWithHeartbeats(1_600, 2, 3);
         harness.run(ControllerState.fenceExpired());
-        speak(5_000, 2, 3);
+        advanceWithHeartbeats(5_000, 2, 3);
         assertFalse(harness.heartbeat(1).fenced());
-        speak(1_600, 2, 3);
+        advanceWithHeartbeats(1_600, 2, 3);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
     }
 
     @Test
-    void theDeathOfOneThatCameBackIsNoticed() {
-        speak(1_600, 2, 3);
+    void theDeathOfAResumedBrokerIsDetected() {
+        advanceWithHeartbeats(1_600, 2, 3);
         harness.run(ControllerState.fenceExpired());
         harness.heartbeat(1);
         assertTrue(harness.state.streamEnded(1, harness.stream(1)));
@@ -163,7 +163,7 @@ final class FencingTest {
     }
 
     /** For so long, these are heard of, and the controller looks. */
-    private void speak(long ms, int... brokers) {
+    private void advanceWithHeartbeats(long ms, int... brokers) {
         for (long end = harness.nowMs + ms; harness.nowMs < end; ) {
             harness.nowMs += 50;
             if (harness.nowMs % 300 == 0) {
@@ -209,8 +209,8 @@ final class FencingTest {
     void aProcessKnownToBeGoneIsFencedAtOnceUnlessItHasReattached() {
         harness.takeover();
         harness.reattach(2);
-        harness.state.processGone(1);
-        harness.state.processGone(2);
+        harness.state.markProcessDead(1);
+        harness.state.markProcessDead(2);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
     }
 
@@ -227,26 +227,26 @@ final class FencingTest {
     void aBrokerWhoseDisksAllFailedIsFencedAndStaysSo() {
         List<UUID> disks = harness.broker(1).logDirs();
         for (int i = 0; i < 2; i++) {
-            Heartbeat broken =
-                    new Heartbeat(1, harness.stream(1), harness.broker(1).epoch(), harness.offset, false, false, disks);
+            BrokerHeartbeat broken =
+                    new BrokerHeartbeat(1, harness.stream(1), harness.broker(1).epoch(), harness.offset, false, false, disks);
             assertTrue(harness.run(ControllerState.heartbeat(broken)).fenced());
         }
     }
 
     @Test
-    void aHeartbeatOfAFormerLifeIsRefused() {
-        Heartbeat stale = new Heartbeat(1, harness.stream(1), 0, harness.offset, false, false, List.of());
+    void aHeartbeatOfAPreviousIncarnationIsRejected() {
+        BrokerHeartbeat stale = new BrokerHeartbeat(1, harness.stream(1), 0, harness.offset, false, false, List.of());
         assertEquals(
                 ErrorCode.STALE_BROKER_EPOCH,
                 harness.run(ControllerState.heartbeat(stale)).error().code());
-        Heartbeat unknown = new Heartbeat(99, 0, 0, harness.offset, false, false, List.of());
+        BrokerHeartbeat unknown = new BrokerHeartbeat(99, 0, 0, harness.offset, false, false, List.of());
         assertEquals(
                 ErrorCode.BROKER_ID_NOT_REGISTERED,
                 harness.run(ControllerState.heartbeat(unknown)).error().code());
     }
 
     @Test
-    void aStoppingBrokerIsLetGoOnceNothingIsLeftOnItAndEveryOtherKnows() {
+    void controlledShutdownCompletesOnceLeadershipsMovedAndAllBrokersKnow() {
         harness.create("t", 1, 2, 3);
         assertFalse(harness.heartbeat(1, false, true).shouldShutDown());
         assertTrue(harness.broker(1).inControlledShutdown());
@@ -272,7 +272,7 @@ final class FencingTest {
     }
 
     @Test
-    void aStoppingBrokerThatReturnsAsANewProcessIsInService() {
+    void aBrokerThatRestartsAfterAControlledShutdownIsActive() {
         harness.heartbeat(1, false, true);
         harness.die(1);
         harness.join(1, "");
@@ -281,7 +281,7 @@ final class FencingTest {
     }
 
     @Test
-    void aBrokerThatWasFencedWhileStoppingAndChangedItsMindIsInService() {
+    void unfencingCancelsAControlledShutdown() {
         harness.create("t", 1);
         harness.heartbeat(1, false, true);
         harness.die(1);

@@ -25,7 +25,7 @@ import org.pcollections.TreePVector;
 /** A cluster that begins with imported metadata: of its two brokers only the second has all records. */
 final class ImportedClusterTest {
 
-    private final Harness cluster = new Harness(Map.of(), new SplittableRandom(1), 1);
+    private final ControllerHarness cluster = new ControllerHarness(Map.of(), new SplittableRandom(1), 1);
     private final ControllerSettings settings = cluster.settings.importing(imported());
 
     private static ByteString imported() {
@@ -57,31 +57,31 @@ final class ImportedClusterTest {
                 .toByteString();
     }
 
-    private void leadOn(ClusterImage image) {
+    private void startLeaderWith(ClusterImage image) {
         cluster.state = new ControllerState(image, settings, new SplittableRandom(1), 0);
     }
 
     @BeforeEach
     void begin() {
-        leadOn(ClusterImage.EMPTY);
+        startLeaderWith(ClusterImage.EMPTY);
         cluster.run(ControllerState.bootstrap());
     }
 
     @Test
-    void leadersThatDieAfterEachBatchArriveAtTheSame() {
-        List<MetadataRecord> whole = ImageRecords.snapshot(cluster.image());
+    void aFailoverAfterEachBatchYieldsTheSameMetadata() {
+        List<MetadataRecord> expected = ImageRecords.snapshot(cluster.image());
         assertEquals(7, cluster.batches);
-        leadOn(ClusterImage.EMPTY);
+        startLeaderWith(ClusterImage.EMPTY);
         for (int batch = 0; batch < 7; batch++) {
             assertEquals("", cluster.image().clusterId());
             cluster.runOneBatch(ControllerState.bootstrap());
-            leadOn(cluster.image());
+            startLeaderWith(cluster.image());
         }
-        assertEquals(whole, ImageRecords.snapshot(cluster.image()));
+        assertEquals(expected, ImageRecords.snapshot(cluster.image()));
     }
 
     @Test
-    void whoStartsFirstDoesNotLeadWithLessEvenWhereUncleanElectionsAreAllowed() {
+    void anIncompleteReplicaThatStartsFirstIsNotElectedEvenUncleanly() {
         cluster.join(1, "");
         assertEquals(
                 -1, cluster.image().partition(new UUID(9, 9), 0).orElseThrow().leader());
@@ -92,14 +92,14 @@ final class ImportedClusterTest {
 
     @Test
     void aBrokerOfAnotherImportIsRefused() {
-        Registration other = new Registration(
-                Harness.CLUSTER_ID,
+        BrokerRegistration other = new BrokerRegistration(
+                ControllerHarness.CLUSTER_ID,
                 1,
                 new UUID(5, 5),
                 List.of(new BrokerImage.Endpoint("PLAINTEXT", "host", 9092, "PLAINTEXT")),
                 "",
                 List.of(new UUID(7, 7)),
-                new Patience(9_000, 1_500),
+                new BrokerSessionTimeouts(9_000, 1_500),
                 -1,
                 false,
                 0);

@@ -71,7 +71,7 @@ final class LogComparisonTest {
     }
 
     @Test
-    void aReplicaThatIsNoCandidateLeadsOnlyIfItContainsTheCandidatesLog() {
+    void aNonCandidateLeadsOnlyIfItContainsTheCandidatesLog() {
         report(1, UNVERIFIED, 10);
         report(2, COMPLETE, 5, 0, Map.of(1, 5L, 2, 20L));
         assertEquals(1, later(List.of(1)).cleanLeader());

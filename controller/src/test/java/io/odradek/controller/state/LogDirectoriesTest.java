@@ -17,7 +17,7 @@ final class LogDirectoriesTest {
     private static final UUID A = new UUID(1, 100);
     private static final UUID B = new UUID(1, 200);
 
-    private final Harness harness = new Harness(Map.of("min.insync.replicas", "1"));
+    private final ControllerHarness harness = new ControllerHarness(Map.of("min.insync.replicas", "1"));
 
     @BeforeEach
     void start() {
@@ -28,7 +28,7 @@ final class LogDirectoriesTest {
     }
 
     @Test
-    void aNewReplicaBeginsInTheDirectoryWithTheFewest() {
+    void aNewReplicaIsPlacedInTheDirectoryWithTheFewestReplicas() {
         assertEquals(List.of(A, new UUID(2, 1)), harness.partition("t").directories());
         assertEquals(List.of(B, new UUID(2, 1)), harness.partition("u").directories());
         harness.heartbeat(1, List.of(A));
@@ -37,7 +37,7 @@ final class LogDirectoriesTest {
     }
 
     @Test
-    void aCordonedDirectoryTakesNoneUnlessAllAre() {
+    void aCordonedDirectoryGetsNoReplicasUnlessAllAreCordoned() {
         harness.cordon(1, B);
         harness.create("w", 1, 2);
         harness.create("x", 1, 2);
@@ -60,7 +60,7 @@ final class LogDirectoriesTest {
     }
 
     @Test
-    void aBrokerThatHasItElsewhereIsBelieved() {
+    void aBrokersReportedDirectoryOverridesTheAssignment() {
         assertFalse(harness.assign(1, "t", B).isError());
         assertEquals(B, harness.partition("t").directory(1));
         assertFalse(harness.assign(1, "t", B).isError());
@@ -97,7 +97,7 @@ final class LogDirectoriesTest {
     }
 
     @Test
-    void aReplicaThatIsReportedInAFailedDirectoryGoesOutOfService() {
+    void aReplicaReportedInAFailedDirectoryGoesOffline() {
         harness.assign(1, "t", B);
         harness.heartbeat(1, List.of(A));
         assertEquals(1, harness.partition("t").leader());
@@ -108,14 +108,14 @@ final class LogDirectoriesTest {
     }
 
     @Test
-    void allDirectoriesFailedIsABrokerThatIsFenced() {
+    void aBrokerIsFencedWhenAllItsDirectoriesFail() {
         harness.heartbeat(1, List.of(A));
         assertTrue(harness.heartbeat(1, List.of(A, B)).fenced());
         assertEquals(2, harness.partition("u").leader());
     }
 
     @Test
-    void whatIsInAMissingDirectoryStaysEligibleAndIsWaitedFor() {
+    void aReplicaInAMissingDirectoryStaysEligibleAndIsAwaited() {
         harness.assign(1, "t", A);
         harness.die(2);
         harness.die(1);
@@ -134,7 +134,7 @@ final class LogDirectoriesTest {
     }
 
     @Test
-    void anOperatorMayGiveUpWhatIsInADirectoryThatIsGone() {
+    void anUncleanElectionMayAbandonAMissingDirectory() {
         harness.create("v", 1);
         harness.assign(1, "v", A);
         harness.die(1);
@@ -147,17 +147,17 @@ final class LogDirectoriesTest {
     }
 
     @Test
-    void whoHasNoReplicaOrAnotherEpochIsRefused() {
+    void anAssignmentWithoutAReplicaOrWithAStaleEpochIsRejected() {
         harness.create("v", 2);
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, harness.assign(1, "v", A).code());
         assertEquals(
                 ErrorCode.UNKNOWN_TOPIC_ID,
-                harness.assign(1, List.of(new AssignReplicas.Item(new UUID(9, 9), 0, A)))
+                harness.assign(1, List.of(new AssignReplicasToDirs.Item(new UUID(9, 9), 0, A)))
                         .getFirst()
                         .code());
         assertEquals(
                 ErrorCode.STALE_BROKER_EPOCH,
-                harness.run(ControllerState.assignReplicas(new AssignReplicas(1, 0, List.of())))
+                harness.run(ControllerState.assignReplicas(new AssignReplicasToDirs(1, 0, List.of())))
                         .error()
                         .code());
     }

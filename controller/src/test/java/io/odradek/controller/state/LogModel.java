@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  * unless somebody said that records may be lost.
  */
 final class LogModel {
-    private final Disks disks;
+    private final SimulatedLogDirs disks;
     private final Map<TopicPartition, Long> committed = new HashMap<>();
 
-    LogModel(Disks disks) {
+    LogModel(SimulatedLogDirs disks) {
         this.disks = disks;
     }
 
     /**
      * The image changed; leaders are elected, followers catch up or are cut back.
      *
-     * @param order whether an operator had just ordered unclean elections
+     * @param uncleanRequested whether an operator had just ordered unclean elections
      */
-    void follow(ClusterImage before, ClusterImage now, EffectiveConfigs configs, boolean order) {
+    void follow(ClusterImage before, ClusterImage now, EffectiveConfigs configs, boolean uncleanRequested) {
         for (TopicImage topic : now.topics().values()) {
-            boolean mayLose = order || configs.uncleanElection(topic.name());
+            boolean mayLose = uncleanRequested || configs.uncleanElection(topic.name());
             for (PartitionImage p : topic.partitions()) {
                 TopicPartition tp = new TopicPartition(topic.id(), p.partition());
                 @Nullable
@@ -53,7 +53,7 @@ final class LogModel {
         boolean elected = old == null || old.leaderEpoch() != p.leaderEpoch();
         if (elected && p.recovering() && (mayLose || disks.isTorn(p.leader(), tp, p))) {
             committed.merge(tp, end, Math::min);
-            disks.cutAll(tp, end);
+            disks.truncateAll(tp, end);
         }
         assertTrue(end >= committed(tp), () -> "%s lost records %d to %d: %s".formatted(topic, end, committed(tp), p));
         p.isr().forEach(r -> disks.end(r, tp, p, end));

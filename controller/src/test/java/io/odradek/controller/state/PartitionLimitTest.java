@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class PartitionLimitTest {
-    private final Harness harness = new Harness(Map.of("max.broker.partitions", "3"));
+    private final ControllerHarness harness = new ControllerHarness(Map.of("max.broker.partitions", "3"));
 
     private List<ErrorCode> create(int partitions, String... names) {
         var topics = Arrays.stream(names)
@@ -50,7 +50,7 @@ final class PartitionLimitTest {
     }
 
     @Test
-    void twoGigabytesHoldTheDocumentedHundredThousand() {
+    void aTwoGigabyteHeapAllowsTheDocumentedHundredThousandPartitions() {
         assertEquals(104_038, LimitKeys.PARTITIONS.in(Map.of(), 2L << 30));
     }
 }

@@ -32,64 +32,64 @@ import org.junit.jupiter.api.Test;
  * <p>One seed: {@code ./test controller RandomCommandsTest -Dodradek.seed=SEED}.
  */
 final class RandomCommandsTest {
-    private static final int LIVES = Integer.getInteger("odradek.lives", 150);
+    private static final int RUNS = Integer.getInteger("odradek.lives", 150);
     private static final int COMMANDS = 150;
 
     @Test
-    void whateverHappensTheStateIsSound() {
-        Long given = Long.getLong("odradek.seed");
-        long seed = given != null ? given : Long.getLong("odradek.firstSeed", 1);
-        int lives = given != null ? 1 : LIVES;
+    void randomCommandsKeepTheStateConsistent() {
+        Long fixedSeed = Long.getLong("odradek.seed");
+        long seed = fixedSeed != null ? fixedSeed : Long.getLong("odradek.firstSeed", 1);
+        int runs = fixedSeed != null ? 1 : RUNS;
         int[] records = {0};
-        for (int i = 0; i < lives; i++) {
-            long lifeSeed = seed + i;
+        for (int i = 0; i < runs; i++) {
+            long runSeed = seed + i;
             try {
-                records[0] += new Life(lifeSeed).live();
+                records[0] += new RandomRun(runSeed).run();
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
-                        "replay with ./test controller RandomCommandsTest -Dodradek.seed=" + lifeSeed, e);
+                        "replay with ./test controller RandomCommandsTest -Dodradek.seed=" + runSeed, e);
             }
         }
-        assertTrue(records[0] > lives * 10, "hardly anything happened: " + records[0]);
+        assertTrue(records[0] > runs * 10, "hardly anything happened: " + records[0]);
     }
 
-    private static final class Life {
+    private static final class RandomRun {
         private final SplittableRandom random;
-        private final Harness harness;
+        private final ControllerHarness harness;
         private final int brokers;
         private int nextTopic;
         private int records;
-        private final Disks disks;
+        private final SimulatedLogDirs disks;
         private final LogModel logs;
 
         /** An operator has just ordered unclean elections. */
-        private boolean uncleanly;
+        private boolean uncleanRequested;
 
-        Life(long seed) {
+        RandomRun(long seed) {
             this.random = new SplittableRandom(seed);
             this.brokers = random.nextInt(1, 7);
-            this.disks = new Disks(random.split(), random.nextInt(1, 4));
+            this.disks = new SimulatedLogDirs(random.split(), random.nextInt(1, 4));
             this.logs = new LogModel(disks);
-            this.harness = new Harness(
+            this.harness = new ControllerHarness(
                     Map.of("min.insync.replicas", Integer.toString(random.nextInt(1, 4))),
                     random.split(),
                     random.nextBoolean() ? 1 << 20 : 100);
         }
 
-        int live() {
+        int run() {
             for (int i = 0; i < COMMANDS; i++) {
                 ClusterImage before = harness.image();
                 logs.write(before, configs(before));
-                uncleanly = false;
+                uncleanRequested = false;
                 step();
                 if (harness.image().offset() != before.offset()) {
                     records += harness.last.size();
                     check(before);
-                    logs.follow(before, harness.image(), configs(harness.image()), uncleanly);
+                    logs.follow(before, harness.image(), configs(harness.image()), uncleanRequested);
                 }
             }
-            everyoneFallsSilent();
-            everyoneReturns();
+            expireAllSessions();
+            restartAllBrokers();
             return records;
         }
 
@@ -107,7 +107,7 @@ final class RandomCommandsTest {
                         if (random.nextInt(3) == 0) {
                             harness.heartbeat(id, true, random.nextInt(3) == 0);
                         } else {
-                            serve(id);
+                            reportServedOffset(id);
                         }
                     }
                 }
@@ -121,7 +121,7 @@ final class RandomCommandsTest {
                 case 8, 9, 10 -> topic().ifPresent(this::alterIsr);
                 case 11 -> topic().ifPresent(this::configure);
                 case 12 -> elect();
-                case 13 -> elsewhere();
+                case 13 -> clusterEvent();
                 case 14, 15, 16 -> reassign();
                 case 17, 18 -> {
                     if (known) {
@@ -147,7 +147,7 @@ final class RandomCommandsTest {
         }
 
         /** Whoever is in service is fenced by falling silent. */
-        private void everyoneFallsSilent() {
+        private void expireAllSessions() {
             ClusterImage before = harness.image();
             harness.nowMs += 10_000;
             harness.run(ControllerState.fenceExpired());
@@ -165,13 +165,13 @@ final class RandomCommandsTest {
 
         /** The broker says where its replicas are, wherever the controller is not right. */
         private void assign(int id) {
-            List<AssignReplicas.Item> items = new ArrayList<>();
+            List<AssignReplicasToDirs.Item> items = new ArrayList<>();
             for (TopicImage topic : harness.image().topics().values()) {
                 for (PartitionImage p : topic.partitions()) {
-                    UUID told = p.directory(id);
-                    UUID home = disks.home(id, new TopicPartition(topic.id(), p.partition()), told);
-                    if (p.isReplica(id) && !home.equals(told)) {
-                        items.add(new AssignReplicas.Item(topic.id(), p.partition(), home));
+                    UUID assigned = p.directory(id);
+                    UUID actual = disks.directoryOf(id, new TopicPartition(topic.id(), p.partition()), assigned);
+                    if (p.isReplica(id) && !actual.equals(assigned)) {
+                        items.add(new AssignReplicasToDirs.Item(topic.id(), p.partition(), actual));
                     }
                 }
             }
@@ -183,24 +183,24 @@ final class RandomCommandsTest {
         private void register(int id) {
             BrokerImage known = harness.image().brokers().get(id);
             UUID incarnation = new UUID(id, random.nextInt(3));
-            boolean sameLife = known != null && known.incarnationId().equals(incarnation);
-            if (!sameLife && (known == null || !harness.state.sessions().attached(id))) {
+            boolean sameIncarnation = known != null && known.incarnationId().equals(incarnation);
+            if (!sameIncarnation && (known == null || !harness.state.sessions().attached(id))) {
                 // A deferred registration leaves the previous incarnation in service, and the model writes to its
                 // disks.
                 if (!registrationIsDeferred(id)) {
-                    disks.treat(id);
+                    disks.tamperWith(id);
                 }
                 boolean unclean = random.nextInt(5) == 0;
-                if (present(id, incarnation, -1, unclean) && unclean) {
+                if (sendRegistration(id, incarnation, -1, unclean) && unclean) {
                     disks.loseTails(id);
                 }
             } else {
-                present(id, incarnation, random.nextInt(3) == 0 ? random.nextInt(50) : -1, false);
+                sendRegistration(id, incarnation, random.nextInt(3) == 0 ? random.nextInt(50) : -1, false);
             }
         }
 
         private boolean registrationIsDeferred(int id) {
-            var view = new View(
+            var context = new CommandContext(
                     harness.image(),
                     harness.state.index(),
                     harness.state.sessions(),
@@ -208,19 +208,19 @@ final class RandomCommandsTest {
                     random,
                     harness.nowMs,
                     harness.offset + 1);
-            return !CorrelatedFailures.doubtfulSuccessors(view, Set.of(id)).isEmpty();
+            return !CorrelatedFailures.possiblyFailedSuccessors(context, Set.of(id)).isEmpty();
         }
 
-        private boolean present(int id, UUID incarnation, long previousEpoch, boolean unclean) {
-            Registration r = harness.registration(id, "rack" + id % 2, incarnation, previousEpoch);
-            Registration.Reply reply = harness.register(new Registration(
+        private boolean sendRegistration(int id, UUID incarnation, long previousEpoch, boolean unclean) {
+            BrokerRegistration r = harness.registration(id, "rack" + id % 2, incarnation, previousEpoch);
+            BrokerRegistration.Reply reply = harness.register(new BrokerRegistration(
                     r.clusterId(),
                     id,
                     incarnation,
                     r.endpoints(),
                     r.rack(),
                     disks.ids(id),
-                    r.patience(),
+                    r.sessionTimeouts(),
                     r.previousBrokerEpoch(),
                     unclean,
                     List.of(),
@@ -230,10 +230,10 @@ final class RandomCommandsTest {
         }
 
         /** It remembers first, then says so, and is taken into service by that. */
-        private void serve(int id) {
+        private void reportServedOffset(int id) {
             long offset = harness.offset;
-            disks.remember(id, offset);
-            harness.serve(id, offset);
+            disks.persistServedOffset(id, offset);
+            harness.reportServedOffset(id, offset);
         }
 
         private void create() {
@@ -327,16 +327,16 @@ final class RandomCommandsTest {
         private void elect() {
             if (random.nextBoolean()) {
                 harness.nowMs += random.nextInt(5_000);
-                boolean due = harness.state.leadersDue(harness.nowMs);
+                boolean due = harness.state.preferredElectionDue(harness.nowMs);
                 int moved = harness.run(ControllerState.rebalanceLeaders(10));
                 assertEquals(due, moved > 0);
             } else {
-                uncleanly = random.nextInt(5) == 0;
-                harness.run(ControllerState.electLeaders(new ElectLeaders(uncleanly, true, List.of())));
+                uncleanRequested = random.nextInt(5) == 0;
+                harness.run(ControllerState.electLeaders(new ElectLeaders(uncleanRequested, true, List.of())));
             }
         }
 
-        private void elsewhere() {
+        private void clusterEvent() {
             switch (random.nextInt(3)) {
                 case 0 -> {
                     harness.takeover();
@@ -352,7 +352,7 @@ final class RandomCommandsTest {
                 }
                 case 2 -> {
                     int id = random.nextInt(brokers);
-                    disks.forget(id);
+                    disks.dropBackups(id);
                     harness.run(ControllerState.unregisterBroker(new UnregisterBroker(id)));
                 }
                 default -> throw new AssertionError();
@@ -374,8 +374,8 @@ final class RandomCommandsTest {
             assertTrue(delta.brokers().containsAll(difference.brokers()));
             assertTrue(delta.configs().containsAll(difference.configs()));
             checkIndex(PartitionIndex.of(now), harness.state.index());
-            someoneLeadsWhereSomeoneCan(now);
-            whatIsMovingHasNotArrived(now);
+            assertEligibleReplicasAreElected(now);
+            assertCompletedReassignmentsEnded(now);
         }
 
         private void checkIndex(PartitionIndex fresh, PartitionIndex kept) {
@@ -385,50 +385,50 @@ final class RandomCommandsTest {
             assertEquals(fresh.leaderless(), kept.leaderless());
             assertEquals(fresh.notPreferred(), kept.notPreferred());
             assertEquals(fresh.withElr(), kept.withElr());
-            assertEquals(fresh.ableToReturn(), kept.ableToReturn());
+            assertEquals(fresh.preferredElectable(), kept.preferredElectable());
             for (int id = 0; id < brokers; id++) {
-                assertEquals(fresh.ableToReturn(id), kept.ableToReturn(id));
-                assertEquals(fresh.preferences(id), kept.preferences(id));
-                assertEquals(fresh.away(id), kept.away(id));
+                assertEquals(fresh.preferredElectable(id), kept.preferredElectable(id));
+                assertEquals(fresh.preferredCount(id), kept.preferredCount(id));
+                assertEquals(fresh.ledByOthers(id), kept.ledByOthers(id));
             }
         }
 
         /** A move ends with the batch in which all that are to stay are in sync. */
-        private static void whatIsMovingHasNotArrived(ClusterImage image) {
+        private static void assertCompletedReassignmentsEnded(ClusterImage image) {
             for (TopicImage topic : image.topics().values()) {
                 for (PartitionImage p : topic.partitions()) {
                     assertTrue(
-                            !Reassignments.isMoving(p) || !p.isr().containsAll(Reassignments.target(p)),
+                            !Reassignments.isReassigning(p) || !p.isr().containsAll(Reassignments.target(p)),
                             () -> topic.name() + " has moved and does not end it: " + p);
                 }
             }
         }
 
         /** No partition waits for a leader while an eligible one is in service. */
-        private static void someoneLeadsWhereSomeoneCan(ClusterImage image) {
+        private static void assertEligibleReplicasAreElected(ClusterImage image) {
             for (TopicImage topic : image.topics().values()) {
                 for (PartitionImage p : topic.partitions()) {
                     assertTrue(
                             p.leader() >= 0
                                     || p.eligibleLeaderReplicas().stream()
-                                            .noneMatch(id -> View.isActive(image, id, p.directory(id))),
+                                            .noneMatch(id -> CommandContext.isActive(image, id, p.directory(id))),
                             () -> topic.name() + " has no leader: " + p);
                 }
             }
         }
 
         /** Whatever was not lost is back: an operator gives up the rest, and all have leaders. */
-        private void everyoneReturns() {
+        private void restartAllBrokers() {
             for (int id = 0; id < brokers; id++) {
                 if (harness.state.sessions().attached(id)) {
                     harness.die(id);
                 }
-                disks.putAllBack(id);
+                disks.reinstallAll(id);
                 harness.join(id, disks.ids(id), disks.served(id));
                 assign(id);
             }
             for (BrokerImage broker : harness.image().brokers().values()) {
-                assertTrue(View.isActive(harness.image(), broker.id()));
+                assertTrue(CommandContext.isActive(harness.image(), broker.id()));
             }
             harness.run(ControllerState.electLeaders(new ElectLeaders(true, true, List.of())));
             for (TopicImage topic : harness.image().topics().values()) {

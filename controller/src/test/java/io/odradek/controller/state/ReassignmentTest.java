@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class ReassignmentTest {
-    private final Harness harness = Harness.ofThree(1);
+    private final ControllerHarness harness = ControllerHarness.ofThree(1);
 
     @BeforeEach
     void threeMoreBrokers() {
@@ -27,7 +27,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void aMoveHasOldAndNewReplicasUntilAllTheNewOnesAreInSync() {
+    void aReassignmentKeepsOldAndNewReplicasUntilAllNewOnesAreInSync() {
         harness.create("t", 1, 2, 3);
         assertEquals(ErrorCode.NONE, harness.reassign("t", 4, 5, 1));
         assertEquals(List.of(4, 5, 1, 2, 3), partition().replicas());
@@ -45,7 +45,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void aLeaderThatIsToGoHandsOverInTheBatchThatEndsTheMove() {
+    void aRemovedLeaderIsReplacedInTheBatchThatCompletesTheReassignment() {
         harness.create("t", 1, 2, 3);
         harness.reassign("t", 4, 5, 6);
         int epoch = partition().leaderEpoch();
@@ -58,7 +58,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void replicasThatLeaveMakeANewLeaderEpochSoThatWhatWasKnownOfThemIsForgotten() {
+    void removingReplicasBumpsTheLeaderEpoch() {
         harness.create("t", 1, 2, 3);
         int epoch = partition().leaderEpoch();
         assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 2));
@@ -80,7 +80,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void anotherOrderTakesEffectAtOnce() {
+    void reorderingReplicasTakesEffectImmediately() {
         harness.create("t", 1, 2, 3);
         harness.reassign("t", 3, 2, 1);
         assertEquals(List.of(3, 2, 1), partition().replicas());
@@ -91,7 +91,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void aMoveThatIsTakenBackLeavesTheOldReplicas() {
+    void aCancelledReassignmentRestoresTheOldReplicas() {
         harness.create("t", 1, 2, 3);
         harness.reassign("t", 4, 5, 6);
         harness.alterIsr("t", 1, 2, 3, 4);
@@ -103,7 +103,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void aMoveIsNotTakenBackWhereOnlyNewReplicasHaveTheRecords() {
+    void cancellationIsRejectedIfOnlyNewReplicasHaveTheRecords() {
         harness.create("t", 1, 2);
         harness.reassign("t", 4, 5);
         harness.alterIsr("t", 1, 2, 4);
@@ -118,7 +118,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void aMoveIsTakenBackAtTheCostOfRecordsWhereUncleanElectionsAreAllowed() {
+    void cancellationMayLoseRecordsIfUncleanElectionsAreAllowed() {
         harness.createWith("t", Map.of("unclean.leader.election.enable", "true"), 1, 2);
         harness.reassign("t", 4, 5);
         harness.alterIsr("t", 1, 4);
@@ -145,7 +145,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void theDeathOfANewOrAnOldReplicaNeitherEndsNorUndoesAMove() {
+    void aReplicaFailureNeitherCompletesNorCancelsAReassignment() {
         harness.create("t", 1, 2, 3);
         harness.reassign("t", 4, 5, 6);
         harness.alterIsr("t", 1, 2, 3, 4, 5);
@@ -194,7 +194,7 @@ final class ReassignmentTest {
     }
 
     @Test
-    void partitionsAddedDuringAMoveHaveAsManyReplicasAsThereWillBe() {
+    void partitionsAddedDuringAReassignmentGetTheTargetReplicationFactor() {
         harness.create("t", 1, 2);
         harness.reassign("t", 4, 5, 6);
         CreatePartitions.Result result = harness.run(ControllerState.createPartitions(
@@ -206,7 +206,7 @@ final class ReassignmentTest {
 
     @Test
     void largeRequestsAndTheDeathOfALargeBrokerAreSeveralBatches() {
-        Harness many = new Harness(Map.of(), new SplittableRandom(2), 500);
+        ControllerHarness many = new ControllerHarness(Map.of(), new SplittableRandom(2), 500);
         for (int id = 1; id <= 4; id++) {
             many.join(id, "");
         }
@@ -235,8 +235,8 @@ final class ReassignmentTest {
     }
 
     @Test
-    void aFencingCutShortIsBegunAgain() {
-        Harness many = new Harness(Map.of(), new SplittableRandom(2), 500);
+    void anInterruptedFencingIsRepeatedByTheNextController() {
+        ControllerHarness many = new ControllerHarness(Map.of(), new SplittableRandom(2), 500);
         for (int id = 1; id <= 3; id++) {
             many.join(id, "");
         }
@@ -248,14 +248,14 @@ final class ReassignmentTest {
         assertTrue(!many.broker(1).fenced() && many.state.hasExpired(many.nowMs));
         many.takeover();
         many.reattach(2);
-        many.state.processGone(1);
+        many.state.markProcessDead(1);
         many.run(ControllerState.fenceExpired());
         assertTrue(many.broker(1).fenced());
     }
 
     @Test
-    void electionsCutShortAreDueUntilTheyAreMade() {
-        Harness many = new Harness(Map.of(), new SplittableRandom(2), 500);
+    void interruptedElectionsStayDueUntilCompleted() {
+        ControllerHarness many = new ControllerHarness(Map.of(), new SplittableRandom(2), 500);
         many.join(1, "");
         for (int i = 0; i < 50; i++) {
             many.create("t" + i, 1);
@@ -264,7 +264,7 @@ final class ReassignmentTest {
         many.die(1);
         many.register(many.registration(1, "", new java.util.UUID(1, 1), -1));
         many.runOneBatch(ControllerState.heartbeat(
-                new Heartbeat(1, many.stream(1), many.broker(1).epoch(), many.offset, false, false, List.of())));
+                new BrokerHeartbeat(1, many.stream(1), many.broker(1).epoch(), many.offset, false, false, List.of())));
         assertTrue(many.state.electionsDue());
         many.run(ControllerState.electMissingLeaders());
         assertTrue(many.state.index().leaderless().isEmpty());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class ReplicaPlacementTest {
 
     @Test
-    void everyPartitionSpreadsOverRacksAndEveryBrokerGetsItsShare() throws Refusal {
+    void everyPartitionSpreadsOverRacksAndEveryBrokerGetsItsShare() throws ItemRejectedException {
         long seed = Long.getLong("odradek.firstSeed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 100; round++) {
@@ -25,15 +25,15 @@ final class ReplicaPlacementTest {
             int perRack = random.nextInt(1, 4);
             int factor = random.nextInt(1, racks * perRack + 1);
             int partitions = random.nextInt(1, 60);
-            String scene = "seed %d round %d: %d racks of %d, factor %d, %d partitions"
+            String description = "seed %d round %d: %d racks of %d, factor %d, %d partitions"
                     .formatted(seed, round, racks, perRack, factor, partitions);
-            check(racks, perRack, factor, partitions, random.split(), scene);
+            check(racks, perRack, factor, partitions, random.split(), description);
         }
     }
 
-    private static void check(int racks, int perRack, int factor, int partitions, SplittableRandom random, String scene)
-            throws Refusal {
-        Harness harness = new Harness(Map.of(), random);
+    private static void check(int racks, int perRack, int factor, int partitions, SplittableRandom random, String description)
+            throws ItemRejectedException {
+        ControllerHarness harness = new ControllerHarness(Map.of(), random);
         Map<Integer, String> rackOf = new HashMap<>();
         for (int id = 0; id < racks * perRack; id++) {
             rackOf.put(id, "rack" + id % racks);
@@ -44,11 +44,11 @@ final class ReplicaPlacementTest {
         Map<Integer, Integer> leaders = new HashMap<>();
         Map<Integer, Integer> replicas = new HashMap<>();
         for (List<Integer> partition : placed) {
-            assertEquals(factor, new HashSet<>(partition).size(), scene);
+            assertEquals(factor, new HashSet<>(partition).size(), description);
             Map<String, Integer> used = new HashMap<>();
             partition.forEach(id -> used.merge(rackOf.getOrDefault(id, ""), 1, Integer::sum));
-            assertEquals(Math.min(factor, racks), used.size(), scene);
-            assertTrue(spread(used.values()) <= 1, scene);
+            assertEquals(Math.min(factor, racks), used.size(), description);
+            assertTrue(spread(used.values()) <= 1, description);
             leaders.merge(partition.getFirst(), 1, Integer::sum);
             partition.forEach(id -> replicas.merge(id, 1, Integer::sum));
         }
@@ -56,9 +56,9 @@ final class ReplicaPlacementTest {
             leaders.putIfAbsent(id, 0);
             replicas.putIfAbsent(id, 0);
         }
-        assertTrue(spread(leaders.values()) <= 1, () -> scene + " leaders " + leaders);
+        assertTrue(spread(leaders.values()) <= 1, () -> description + " leaders " + leaders);
         int share = partitions * factor / rackOf.size();
-        assertTrue(spread(replicas.values()) <= Math.max(factor, share / 3 + 2), () -> scene + " replicas " + replicas);
+        assertTrue(spread(replicas.values()) <= Math.max(factor, share / 3 + 2), () -> description + " replicas " + replicas);
     }
 
     private static int spread(Collection<Integer> counts) {
@@ -67,8 +67,8 @@ final class ReplicaPlacementTest {
     }
 
     @Test
-    void theFollowersOfOneLeaderDifferFromRoundToRound() throws Refusal {
-        Harness harness = new Harness(Map.of(), new SplittableRandom(3));
+    void theFollowersOfOneLeaderDifferFromRoundToRound() throws ItemRejectedException {
+        ControllerHarness harness = new ControllerHarness(Map.of(), new SplittableRandom(3));
         for (int id = 0; id < 4; id++) {
             harness.join(id, "");
         }
@@ -79,8 +79,8 @@ final class ReplicaPlacementTest {
     }
 
     @Test
-    void brokersThatAreDownMakeUpTheNumberButDoNotLead() throws Refusal {
-        Harness harness = new Harness(Map.of(), new SplittableRandom(3));
+    void inactiveBrokersFillUpTheReplicationFactorButDoNotLead() throws ItemRejectedException {
+        ControllerHarness harness = new ControllerHarness(Map.of(), new SplittableRandom(3));
         for (int id = 0; id < 4; id++) {
             harness.join(id, "");
         }
@@ -92,13 +92,13 @@ final class ReplicaPlacementTest {
             assertEquals(Set.of(0, 1, 2, 3), new HashSet<>(partition));
             assertEquals(1, partition.getLast());
         }
-        Refusal tooMany = assertThrows(Refusal.class, () -> place(harness, 5));
+        ItemRejectedException tooMany = assertThrows(ItemRejectedException.class, () -> place(harness, 5));
         assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, tooMany.error().code());
     }
 
     @Test
-    void cordonedBrokersGetNothing() throws Refusal {
-        Harness harness = new Harness(Map.of(), new SplittableRandom(3));
+    void cordonedBrokersGetNothing() throws ItemRejectedException {
+        ControllerHarness harness = new ControllerHarness(Map.of(), new SplittableRandom(3));
         for (int id = 0; id < 4; id++) {
             harness.join(id, "");
         }
@@ -107,13 +107,13 @@ final class ReplicaPlacementTest {
         for (List<Integer> partition : placement.place(0, 12, 3)) {
             assertEquals(Set.of(0, 1, 3), new HashSet<>(partition));
         }
-        Refusal tooMany = assertThrows(Refusal.class, () -> placement.place(0, 1, 4));
+        ItemRejectedException tooMany = assertThrows(ItemRejectedException.class, () -> placement.place(0, 1, 4));
         assertEquals(
                 "Unable to replicate the partition 4 time(s): only 3 broker(s) take new partitions; all directories of 1 more are in cordoned.log.dirs.",
                 tooMany.error().message());
     }
 
-    private static List<List<Integer>> place(Harness harness, int factor) throws Refusal {
+    private static List<List<Integer>> place(ControllerHarness harness, int factor) throws ItemRejectedException {
         return new ReplicaPlacement(harness.image(), new SplittableRandom(5), _ -> false).place(0, 12, factor);
     }
 }

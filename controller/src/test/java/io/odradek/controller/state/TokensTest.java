@@ -31,15 +31,15 @@ final class TokensTest {
     private static final long DAY = 86_400_000;
     private static final String SECRET = "a secret";
 
-    private final Harness harness = new Harness(Map.of("delegation.token.secret.key", SECRET));
+    private final ControllerHarness harness = new ControllerHarness(Map.of("delegation.token.secret.key", SECRET));
 
     private CreateToken.Reply create(long lifetimeMs) {
         return harness.run(ControllerState.createToken(new CreateToken(ANNA, LENA, List.of(OTTO), lifetimeMs, NOW)));
     }
 
-    private ChangeToken.Reply change(Kind kind, String id, Principal somebody, long periodMs, long atMs) {
+    private ChangeToken.Reply change(Kind kind, String id, Principal principal, long periodMs, long atMs) {
         ByteString hmac = TokenSecret.of(SECRET).orElseThrow().hmac(id);
-        return harness.run(ControllerState.changeToken(new ChangeToken(kind, hmac, somebody, periodMs, atMs)));
+        return harness.run(ControllerState.changeToken(new ChangeToken(kind, hmac, principal, periodMs, atMs)));
     }
 
     private static ChangeToken.Reply refused(ErrorCode error) {
@@ -63,20 +63,20 @@ final class TokensTest {
 
     /** A node that stopped at it would stop at every start. */
     @Test
-    void aTokenThatCannotBeReadIsNone() {
+    void anUnparsableTokenIsIgnored() {
         String id = create(-1).id();
-        List<MetadataRecord> damaged = ImageRecords.snapshot(harness.image()).stream()
+        List<MetadataRecord> corrupt = ImageRecords.snapshot(harness.image()).stream()
                 .map(record -> record.getConfig().getResourceName().endsWith(id)
                         ? record.toBuilder()
                                 .setConfig(record.getConfig().toBuilder().setValue("?"))
                                 .build()
                         : record)
                 .toList();
-        assertEquals(Map.of(), ClusterImage.EMPTY.apply(1, 1, damaged).access().tokens());
+        assertEquals(Map.of(), ClusterImage.EMPTY.apply(1, 1, corrupt).access().tokens());
     }
 
     @Test
-    void whoAsksForOneMayWantLessOfItButNotMore() {
+    void aRequesterMayShortenTheLifetimeButNotExtendIt() {
         assertEquals(NOW + 1000, create(1000).token().expiryMs());
         assertEquals(NOW + 2 * DAY, create(2 * DAY).token().maxMs());
         assertEquals(NOW + 7 * DAY, create(Long.MAX_VALUE).token().maxMs());
@@ -84,7 +84,7 @@ final class TokensTest {
     }
 
     @Test
-    void ownerAndRenewersRenewItWithinItsLife() {
+    void ownerAndRenewersMayRenewWithinTheLifetime() {
         String id = create(2 * DAY).id();
         assertEquals(until(NOW + DAY + 5), change(Kind.RENEW, id, ANNA, -1, NOW + 5));
         assertEquals(until(NOW + 1005), change(Kind.RENEW, id, OTTO, 1000, NOW + 5));
@@ -99,7 +99,7 @@ final class TokensTest {
     }
 
     @Test
-    void whatHasExpiredCanOnlyBeRemoved() {
+    void anExpiredTokenCanOnlyBeRemoved() {
         String id = create(1000).id();
         long later = NOW + 1001;
         assertEquals(refused(ErrorCode.DELEGATION_TOKEN_EXPIRED), change(Kind.RENEW, id, ANNA, -1, later));
@@ -113,7 +113,7 @@ final class TokensTest {
 
     @Test
     void expiredOnesAreRemovedInAsManyBatchesAsItTakes() {
-        Harness small = new Harness(Map.of("delegation.token.secret.key", SECRET), new SplittableRandom(1), 200);
+        ControllerHarness small = new ControllerHarness(Map.of("delegation.token.secret.key", SECRET), new SplittableRandom(1), 200);
         for (long lifetimeMs : new long[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1000}) {
             small.run(ControllerState.createToken(new CreateToken(ANNA, ANNA, List.of(), lifetimeMs, NOW)));
         }
@@ -125,8 +125,8 @@ final class TokensTest {
     }
 
     @Test
-    void withoutASecretThereAreNone() {
-        Harness without = new Harness(Map.of());
+    void tokensAreDisabledWithoutASecret() {
+        ControllerHarness without = new ControllerHarness(Map.of());
         var create = new CreateToken(ANNA, ANNA, List.of(), -1, NOW);
         assertEquals(
                 ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED,
@@ -138,7 +138,7 @@ final class TokensTest {
     }
 
     @Test
-    void nobodyFillsEveryNodesMemoryWithOne() {
+    void anOversizedTokenIsRejected() {
         var many = Collections.nCopies(5_000, OTTO);
         var create = new CreateToken(ANNA, ANNA, many, -1, NOW);
         assertEquals(
@@ -149,7 +149,7 @@ final class TokensTest {
 
     /** It stops at other kinds of records, and keeps this one: a config of a broker that does not exist. */
     @Test
-    void theFirstReleaseCanKeepTokensAndNobodyReadsThemInTheLog() {
+    void tokenRecordsAreCompatibleWithTheFirstReleaseAndOmitTheHmac() {
         CreateToken.Reply reply = create(-1);
         ConfigRecord record = harness.last.getFirst().getConfig();
         assertEquals(4, record.getResourceType());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class TopicsTest {
-    private final Harness harness = Harness.ofThree(1);
+    private final ControllerHarness harness = ControllerHarness.ofThree(1);
 
     private static CreateTopics.NewTopic topic(
             String name, int partitions, int factor, Map<String, @Nullable String> configs) {
@@ -40,10 +40,10 @@ final class TopicsTest {
     }
 
     private static CreateTopics.Assignment on(int partition, int... brokers) {
-        return new CreateTopics.Assignment(partition, Harness.ints(brokers));
+        return new CreateTopics.Assignment(partition, ControllerHarness.ints(brokers));
     }
 
-    private void refused(ErrorCode code, String part, CreateTopics.Result result) {
+    private void assertRejected(ErrorCode code, String part, CreateTopics.Result result) {
         assertEquals(code, result.error().code(), result.error().message());
         assertTrue(result.error().message().contains(part), result.error().message());
         assertTrue(harness.last.isEmpty());
@@ -69,7 +69,7 @@ final class TopicsTest {
 
     @Test
     void defaultsComeFromTheControllersProperties() {
-        Harness other = new Harness(Map.of(
+        ControllerHarness other = new ControllerHarness(Map.of(
                 "num.partitions", "4",
                 "default.replication.factor", "2",
                 "log.retention.hours", "2",
@@ -96,20 +96,20 @@ final class TopicsTest {
 
     @Test
     void illegalNamesAreRefused() {
-        refused(ErrorCode.INVALID_TOPIC_EXCEPTION, "empty", create("", 1, 1));
-        refused(ErrorCode.INVALID_TOPIC_EXCEPTION, "250", create("x".repeat(250), 1, 1));
-        refused(ErrorCode.INVALID_TOPIC_EXCEPTION, "'..'", create("..", 1, 1));
-        refused(ErrorCode.INVALID_TOPIC_EXCEPTION, "'.'", create(".", 1, 1));
-        refused(ErrorCode.INVALID_TOPIC_EXCEPTION, "a b", create("a b", 1, 1));
-        refused(ErrorCode.INVALID_TOPIC_EXCEPTION, "ä", create("ä", 1, 1));
+        assertRejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "empty", create("", 1, 1));
+        assertRejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "250", create("x".repeat(250), 1, 1));
+        assertRejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "'..'", create("..", 1, 1));
+        assertRejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "'.'", create(".", 1, 1));
+        assertRejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "a b", create("a b", 1, 1));
+        assertRejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "ä", create("ä", 1, 1));
         assertEquals(ErrorCode.NONE, create("x".repeat(249), 1, 1).error().code());
     }
 
     @Test
     void takenAndCollidingNamesAreRefused() {
         create("a.b", 1, 1);
-        refused(ErrorCode.TOPIC_ALREADY_EXISTS, "'a.b'", create("a.b", 1, 1));
-        refused(ErrorCode.INVALID_TOPIC_EXCEPTION, "collides", create("a_b", 1, 1));
+        assertRejected(ErrorCode.TOPIC_ALREADY_EXISTS, "'a.b'", create("a.b", 1, 1));
+        assertRejected(ErrorCode.INVALID_TOPIC_EXCEPTION, "collides", create("a_b", 1, 1));
         assertEquals(ErrorCode.NONE, create("a-b", 1, 1).error().code());
     }
 
@@ -155,11 +155,11 @@ final class TopicsTest {
 
     @Test
     void impossibleNumbersAreRefused() {
-        refused(ErrorCode.INVALID_PARTITIONS, "0", create("t", 0, 1));
-        refused(ErrorCode.INVALID_PARTITIONS, "-5", create("t", -5, 1));
-        refused(ErrorCode.INVALID_REPLICATION_FACTOR, "0", create("t", 1, 0));
-        refused(ErrorCode.INVALID_REPLICATION_FACTOR, "4 time(s)", create("t", 1, 4));
-        refused(ErrorCode.POLICY_VIOLATION, "10000", create("t", 10_001, 1));
+        assertRejected(ErrorCode.INVALID_PARTITIONS, "0", create("t", 0, 1));
+        assertRejected(ErrorCode.INVALID_PARTITIONS, "-5", create("t", -5, 1));
+        assertRejected(ErrorCode.INVALID_REPLICATION_FACTOR, "0", create("t", 1, 0));
+        assertRejected(ErrorCode.INVALID_REPLICATION_FACTOR, "4 time(s)", create("t", 1, 4));
+        assertRejected(ErrorCode.POLICY_VIOLATION, "10000", create("t", 10_001, 1));
     }
 
     @Test
@@ -175,7 +175,7 @@ final class TopicsTest {
         });
         harness.die(2);
         harness.die(1);
-        refused(ErrorCode.INVALID_REPLICATION_FACTOR, "all brokers", create("v", 1, 1));
+        assertRejected(ErrorCode.INVALID_REPLICATION_FACTOR, "all brokers", create("v", 1, 1));
     }
 
     @Test
@@ -200,15 +200,15 @@ final class TopicsTest {
     @Test
     void brokenManualAssignmentsAreRefused() {
         ErrorCode code = ErrorCode.INVALID_REPLICA_ASSIGNMENT;
-        refused(code, "1 is missing", assign(on(0, 1), on(2, 1)));
-        refused(code, "assigned twice", assign(on(0, 1), on(0, 2)));
-        refused(code, "no broker", assign(on(0)));
-        refused(code, "broker 1 twice", assign(on(0, 1, 1)));
-        refused(code, "broker 9", assign(on(0, 9)));
-        refused(code, "all must have as many", assign(on(0, 1), on(1, 1, 2)));
+        assertRejected(code, "1 is missing", assign(on(0, 1), on(2, 1)));
+        assertRejected(code, "assigned twice", assign(on(0, 1), on(0, 2)));
+        assertRejected(code, "no broker", assign(on(0)));
+        assertRejected(code, "broker 1 twice", assign(on(0, 1, 1)));
+        assertRejected(code, "broker 9", assign(on(0, 9)));
+        assertRejected(code, "all must have as many", assign(on(0, 1), on(1, 1, 2)));
         harness.die(1);
-        refused(code, "fenced", assign(on(0, 1)));
-        refused(
+        assertRejected(code, "fenced", assign(on(0, 1)));
+        assertRejected(
                 ErrorCode.INVALID_REQUEST,
                 "-1",
                 create(new CreateTopics.NewTopic("m", 1, -1, List.of(on(0, 2)), Map.of()), false));
@@ -216,27 +216,27 @@ final class TopicsTest {
 
     @Test
     void unknownAndInvalidConfigsAreRefusedWithAHint() {
-        refused(
+        assertRejected(
                 ErrorCode.INVALID_CONFIG,
                 "did you mean retention.ms",
                 create(topic("t", 1, 1, Map.of("retention.m", "1")), false));
-        refused(ErrorCode.INVALID_CONFIG, "whole number", create(topic("t", 1, 1, Map.of("retention.ms", "x")), false));
+        assertRejected(ErrorCode.INVALID_CONFIG, "whole number", create(topic("t", 1, 1, Map.of("retention.ms", "x")), false));
         Map<String, @Nullable String> missing = new HashMap<>();
         missing.put("retention.ms", null);
-        refused(ErrorCode.INVALID_CONFIG, "no value", create(topic("t", 1, 1, missing), false));
+        assertRejected(ErrorCode.INVALID_CONFIG, "no value", create(topic("t", 1, 1, missing), false));
     }
 
     @Test
-    void theControllersLogIsNoTopic() {
-        refused(
+    void theMetadataTopicCannotBeCreated() {
+        assertRejected(
                 ErrorCode.INVALID_REQUEST,
                 "Creation of internal topic",
                 create(topic("__cluster_metadata", 1, 1, Map.of()), false));
     }
 
     @Test
-    void nothingIsDeletedWhereThatIsSwitchedOff() {
-        Harness strict = new Harness(Map.of("delete.topic.enable", "false"));
+    void nothingIsDeletedIfTopicDeletionIsDisabled() {
+        ControllerHarness strict = new ControllerHarness(Map.of("delete.topic.enable", "false"));
         strict.join(1, "");
         strict.create("orders", 1);
         List<DeleteTopics.Result> results = strict.run(
@@ -247,7 +247,7 @@ final class TopicsTest {
     }
 
     @Test
-    void deletingByNameAndByIdTakesConfigsAlong() {
+    void deletingByNameOrIdAlsoRemovesConfigs() {
         create(topic("a", 1, 1, Map.of("retention.ms", "1000")), false);
         UUID a = harness.topic("a").id();
         create("b", 1, 1);
@@ -276,7 +276,7 @@ final class TopicsTest {
     }
 
     @Test
-    void partitionsCanBeAddedButNotTaken() {
+    void partitionsCanBeAddedButNotRemoved() {
         create("t", 2, 2);
         List<CreatePartitions.Result> results = harness.run(ControllerState.createPartitions(new CreatePartitions(
                 List.of(new CreatePartitions.Item("t", 5, List.of()), new CreatePartitions.Item("none", 5, List.of())),

@@ -13,13 +13,13 @@ import java.util.Set;
  * The inputs that every build replays: a text file for each parser, in it a line for each input, in
  * Base64. Lines that begin with {@code #} say why the next one is there.
  */
-public record Corpus(Path folder) {
-    public Path of(Parser parser) {
-        return folder.resolve(parser + ".txt");
+public record Corpus(Path directory) {
+    public Path of(FuzzedParser parser) {
+        return directory.resolve(parser + ".txt");
     }
 
     /** In the file's order; none when there is no file. */
-    public Set<ByteString> inputs(Parser parser) throws IOException {
+    public Set<ByteString> inputs(FuzzedParser parser) throws IOException {
         Set<ByteString> inputs = new LinkedHashSet<>();
         Path file = of(parser);
         if (Files.exists(file)) {
@@ -33,13 +33,13 @@ public record Corpus(Path folder) {
     }
 
     /** False when it has it already. */
-    boolean add(Parser parser, ByteString input, String why) throws IOException {
+    boolean add(FuzzedParser parser, ByteString input, String reason) throws IOException {
         if (inputs(parser).contains(input)) {
             return false;
         }
         String lines = "# %s%n%s%n"
-                .formatted(why.replaceAll("\\s+", " "), Base64.getEncoder().encodeToString(input.toByteArray()));
-        Files.createDirectories(folder);
+                .formatted(reason.replaceAll("\\s+", " "), Base64.getEncoder().encodeToString(input.toByteArray()));
+        Files.createDirectories(directory);
         Files.writeString(of(parser), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         return true;
     }

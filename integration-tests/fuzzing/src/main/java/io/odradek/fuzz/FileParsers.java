@@ -23,37 +23,37 @@ final class FileParsers {
 
     private FileParsers() {}
 
-    static List<Parser> all() {
+    static List<FuzzedParser> all() {
         return List.of(
-                Parser.of(
+                FuzzedParser.of(
                         "meta-properties",
-                        () -> List.of(Inputs.of(
+                        () -> List.of(FuzzInputs.of(
                                 "#\ncluster.id=x\ndirectory.id=AAAAAAAAAAEAAAAAAAAAAg\nnode.id=1\nversion=1\n")),
                         FileParsers::metaProperties,
                         IOException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "initial-voters",
-                        () -> List.of(Inputs.of("# voters\n" + VOTER + "\n")),
+                        () -> List.of(FuzzInputs.of("# voters\n" + VOTER + "\n")),
                         FileParsers::initialVoters,
                         IOException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "initial-users",
-                        () -> List.of(Inputs.of("SCRAM-SHA-256:4096:AAAA:AAAA:AAAA:anna\n")),
+                        () -> List.of(FuzzInputs.of("SCRAM-SHA-256:4096:AAAA:AAAA:AAAA:anna\n")),
                         FileParsers::initialUsers,
                         IOException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "served-offset",
-                        () -> List.of(Inputs.of("12\n")),
-                        input -> ServedOffset.read(Disks.with(".served-offset", input), Disks.FOLDER),
+                        () -> List.of(FuzzInputs.of("12\n")),
+                        input -> ServedOffset.read(FuzzDisks.with(".served-offset", input), FuzzDisks.DIRECTORY),
                         IOException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "folder-name",
                         () -> List.of(
-                                Inputs.of("orders-12"),
-                                Inputs.of("orders-12.AAAAAAAAAAEAAAAAAAAAAg-stray"),
-                                Inputs.of("orders-12.AAAAAAAAAAEAAAAAAAAAAg.2-delete")),
+                                FuzzInputs.of("orders-12"),
+                                FuzzInputs.of("orders-12.AAAAAAAAAAEAAAAAAAAAAg-stray"),
+                                FuzzInputs.of("orders-12.AAAAAAAAAAEAAAAAAAAAAg.2-delete")),
                         FileParsers::folderName),
-                Parser.of(
+                FuzzedParser.of(
                                 "server-properties",
                                 FileParsers::serverProperties,
                                 FileParsers::config,
@@ -63,41 +63,41 @@ final class FileParsers {
     }
 
     private static void metaProperties(byte[] input) throws IOException {
-        SimDisk disk = Disks.with(MetaProperties.FILE_NAME, input);
-        Optional<MetaProperties> read = MetaProperties.read(disk, Disks.FOLDER);
+        SimDisk disk = FuzzDisks.with(MetaProperties.FILE_NAME, input);
+        Optional<MetaProperties> read = MetaProperties.read(disk, FuzzDisks.DIRECTORY);
         if (read.isPresent()) {
-            read.get().write(disk, Disks.FOLDER);
-            Rule.same(read, MetaProperties.read(disk, Disks.FOLDER));
+            read.get().write(disk, FuzzDisks.DIRECTORY);
+            FuzzInvariants.assertRoundTrip(read, MetaProperties.read(disk, FuzzDisks.DIRECTORY));
         }
     }
 
     private static void initialVoters(byte[] input) throws IOException {
-        SimDisk disk = Disks.with(InitialVoters.FILE_NAME, input);
-        Optional<InitialVoters> read = InitialVoters.read(disk, Disks.FOLDER);
+        SimDisk disk = FuzzDisks.with(InitialVoters.FILE_NAME, input);
+        Optional<InitialVoters> read = InitialVoters.read(disk, FuzzDisks.DIRECTORY);
         if (read.isPresent()) {
-            read.get().write(disk, Disks.FOLDER);
-            Rule.same(read, InitialVoters.read(disk, Disks.FOLDER));
+            read.get().write(disk, FuzzDisks.DIRECTORY);
+            FuzzInvariants.assertRoundTrip(read, InitialVoters.read(disk, FuzzDisks.DIRECTORY));
         }
     }
 
     private static void initialUsers(byte[] input) throws IOException {
-        SimDisk disk = Disks.with("initial-users", input);
-        InitialUsers read = InitialUsers.read(disk, Disks.FOLDER);
-        read.write(disk, Disks.FOLDER);
-        Rule.same(read, InitialUsers.read(disk, Disks.FOLDER));
+        SimDisk disk = FuzzDisks.with("initial-users", input);
+        InitialUsers read = InitialUsers.read(disk, FuzzDisks.DIRECTORY);
+        read.write(disk, FuzzDisks.DIRECTORY);
+        FuzzInvariants.assertRoundTrip(read, InitialUsers.read(disk, FuzzDisks.DIRECTORY));
     }
 
     private static void folderName(byte[] input) {
         String name = new String(input, StandardCharsets.UTF_8);
         ReplicaFolder.Replica replica = ReplicaFolder.replica(name);
         if (replica != null) {
-            Rule.same(name, replica.topic() + "-" + replica.partition());
+            FuzzInvariants.assertRoundTrip(name, replica.topic() + "-" + replica.partition());
         }
         var _ = ReplicaFolder.isAside(name, ReplicaFolder.STRAY);
     }
 
     private static List<byte[]> serverProperties() {
-        return List.of(Inputs.of("""
+        return List.of(FuzzInputs.of("""
                 process.roles=broker,controller
                 node.id=1
                 controller.quorum.voters=1@localhost:9093
@@ -106,7 +106,7 @@ final class FileParsers {
                 advertised.listeners=PLAINTEXT://localhost:9092
                 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
                 log.dirs=/data/a,/data/b
-                """), Inputs.of("""
+                """), FuzzInputs.of("""
                 process.roles=controller
                 node.id=1
                 controller.quorum.bootstrap.servers=localhost:9093
@@ -127,7 +127,7 @@ final class FileParsers {
                 .forEach((key, value) -> properties.put((String) key, ((String) value).strip()));
         BrokerConfig config = BrokerConfig.of(properties);
         // What counts in the end is read as it was.
-        Rule.same(config.given(), BrokerConfig.of(config.given()).given());
+        FuzzInvariants.assertRoundTrip(config.given(), BrokerConfig.of(config.given()).given());
         var _ = config.warnings();
     }
 }

@@ -42,27 +42,27 @@ public final class FuzzMain implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (list) {
-            Parsers.names().forEach(System.out::println);
+            FuzzedParsers.names().forEach(System.out::println);
             return CommandLine.ExitCode.OK;
         }
-        List<Parser> parsers;
+        List<FuzzedParser> parsers;
         try {
             parsers = names.isEmpty()
-                    ? Parsers.ALL
-                    : names.stream().map(Parsers::named).toList();
+                    ? FuzzedParsers.ALL
+                    : names.stream().map(FuzzedParsers::named).toList();
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
         }
         Duration each = Duration.ofMillis(Math.max(1000, (long) (minutes * 60_000 / parsers.size())));
-        Hunt hunt = new Hunt(new Corpus(MODULE.resolve("corpus")), MODULE.resolve("target/fuzz"));
+        JazzerRunner runner = new JazzerRunner(new Corpus(MODULE.resolve("corpus")), MODULE.resolve("target/fuzz"));
         int found = 0;
-        for (Parser parser : parsers) {
-            List<String> broken = hunt.run(parser, each);
-            System.out.println(parser + ": " + (broken.isEmpty() ? "nothing" : String.join("\n    ", broken)));
-            found += broken.size();
+        for (FuzzedParser parser : parsers) {
+            List<String> failures = runner.run(parser, each);
+            System.out.println(parser + ": " + (failures.isEmpty() ? "nothing" : String.join("\n    ", failures)));
+            found += failures.size();
             if (grow) {
-                hunt.grow(parser);
+                runner.grow(parser);
             }
         }
         if (found > 0) {

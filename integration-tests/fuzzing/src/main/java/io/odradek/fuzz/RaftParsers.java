@@ -24,23 +24,23 @@ final class RaftParsers {
 
     private RaftParsers() {}
 
-    static List<Parser> all() {
+    static List<FuzzedParser> all() {
         return List.of(
-                Parser.of(
+                FuzzedParser.of(
                         "voter-set",
                         () -> List.of(VoterSetFormat.encode(VOTERS)),
                         input -> {
                             VoterSet voters = VoterSetFormat.decode(input);
-                            Rule.same(voters, VoterSetFormat.decode(VoterSetFormat.encode(voters)));
+                            FuzzInvariants.assertRoundTrip(voters, VoterSetFormat.decode(VoterSetFormat.encode(voters)));
                         },
                         IllegalArgumentException.class),
-                Parser.of("raft-store", () -> Disks.files(store()), RaftParsers::open, IOException.class)
+                FuzzedParser.of("raft-store", () -> FuzzDisks.files(store()), RaftParsers::open, IOException.class)
                         .within(5_000_000, 100));
     }
 
     /** An old segment and a new one, a snapshot, a vote. */
     private static SimDisk store() throws IOException {
-        SimDisk disk = Disks.empty();
+        SimDisk disk = FuzzDisks.empty();
         RaftStore store = open(disk);
         store.saveVote(2, 7, new UUID(1, 2));
         for (int index = 1; index <= 20; index++) {
@@ -48,9 +48,9 @@ final class RaftParsers {
             store.append(List.of(new Entry(index, 1, kind, new byte[] {1, 2, 3})), index == 1 ? 0 : 1);
             store.sync();
         }
-        store.writeSnapshot(10, 1, VOTERS, VOTERS, Inputs.of("state"), 0);
+        store.writeSnapshot(10, 1, VOTERS, VOTERS, FuzzInputs.of("state"), 0);
         store.close();
-        var _ = RaftStore.directoryId(disk, Disks.FOLDER, () -> new UUID(3, 4));
+        var _ = RaftStore.directoryId(disk, FuzzDisks.DIRECTORY, () -> new UUID(3, 4));
         return disk;
     }
 
@@ -67,7 +67,7 @@ final class RaftParsers {
     }
 
     private static RaftStore open(SimDisk disk) throws IOException {
-        return RaftStore.open(disk, Disks.FOLDER, SEGMENT_BYTES, new LogVisitor() {
+        return RaftStore.open(disk, FuzzDisks.DIRECTORY, SEGMENT_BYTES, new LogVisitor() {
             @Override
             public void begin(long baseIndex, int baseTerm) {}
 
@@ -77,8 +77,8 @@ final class RaftParsers {
     }
 
     private static void open(byte[] input) throws IOException {
-        SimDisk disk = Disks.exchanged(Template.DISK, input, RaftParsers::seal);
-        var _ = RaftStore.directoryId(disk, Disks.FOLDER, () -> new UUID(3, 4));
+        SimDisk disk = FuzzDisks.withReplacedFile(Template.DISK, input, RaftParsers::fixChecksums);
+        var _ = RaftStore.directoryId(disk, FuzzDisks.DIRECTORY, () -> new UUID(3, 4));
         RaftStore store = open(disk);
         try {
             var _ = store.read(store.firstIndex(), Long.MAX_VALUE, 1 << 20);
@@ -90,60 +90,60 @@ final class RaftParsers {
         }
     }
 
-    private static void seal(String name, ByteBuffer file) {
+    private static void fixChecksums(String name, ByteBuffer file) {
         if (name.endsWith(".raftlog")) {
-            sealLog(file);
+            fixLog(file);
         } else if (name.endsWith(".snapshot")) {
-            sealSnapshot(file);
+            fixSnapshot(file);
         } else if (name.endsWith(".voters")) {
-            sealEnd(file);
+            fixTrailer(file);
         } else {
-            sealText(file);
+            fixText(file);
         }
     }
 
     /** A head of 24 bytes that ends in its checksum; entries behind their length and checksum. */
-    private static void sealLog(ByteBuffer file) {
+    private static void fixLog(ByteBuffer file) {
         int head = 24;
         if (file.limit() < head) {
             return;
         }
-        Inputs.sealCastagnoli(file, head - 4, 0, head - 4);
+        FuzzInputs.fixCrc32c(file, head - 4, 0, head - 4);
         for (int at = head; file.limit() - at >= 8; ) {
             int length = file.getInt(at);
             if (length < 0 || length > file.limit() - at - 8) {
                 return;
             }
-            Inputs.sealCastagnoli(file, at + 4, at + 8, at + 8 + length);
+            FuzzInputs.fixCrc32c(file, at + 4, at + 8, at + 8 + length);
             at += 8 + length;
         }
     }
 
     /** A head with voters of a length of their own, then the state, each followed by its checksum. */
-    private static void sealSnapshot(ByteBuffer file) {
+    private static void fixSnapshot(ByteBuffer file) {
         int fixed = 32;
         if (file.limit() < fixed) {
             return;
         }
         int voters = file.getInt(fixed - 4);
         if (voters >= 0 && voters <= file.limit() - fixed - 4) {
-            Inputs.sealCastagnoli(file, fixed + voters, 0, fixed + voters);
+            FuzzInputs.fixCrc32c(file, fixed + voters, 0, fixed + voters);
         }
-        sealEnd(file);
+        fixTrailer(file);
     }
 
-    private static void sealEnd(ByteBuffer file) {
+    private static void fixTrailer(ByteBuffer file) {
         if (file.limit() >= 4) {
-            Inputs.sealCastagnoli(file, file.limit() - 4, 0, file.limit() - 4);
+            FuzzInputs.fixCrc32c(file, file.limit() - 4, 0, file.limit() - 4);
         }
     }
 
-    private static void sealText(ByteBuffer file) {
+    private static void fixText(ByteBuffer file) {
         Matcher text = TEXT.matcher(StandardCharsets.ISO_8859_1.decode(file.duplicate()));
         if (text.matches()) {
             CRC32C crc = new CRC32C();
             crc.update(text.group(1).getBytes(StandardCharsets.ISO_8859_1));
-            byte[] digits = Inputs.of(Long.toString(crc.getValue()));
+            byte[] digits = FuzzInputs.of(Long.toString(crc.getValue()));
             int at = text.end(1) + "crc32c=".length();
             if (digits.length == file.limit() - at - 1) {
                 file.put(at, digits);

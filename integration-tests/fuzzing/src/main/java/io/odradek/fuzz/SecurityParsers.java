@@ -1,16 +1,16 @@
 package io.odradek.fuzz;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.BearerMechanism;
-import io.odradek.broker.security.BearerRules;
-import io.odradek.broker.security.IssuerKeys;
-import io.odradek.broker.security.JaasLine;
+import io.odradek.broker.security.OAuthBearerMechanism;
+import io.odradek.broker.security.JwtValidationRules;
+import io.odradek.broker.security.JwksCache;
+import io.odradek.broker.security.JaasEntry;
 import io.odradek.broker.security.PlainMechanism;
 import io.odradek.broker.security.SaslLogin;
 import io.odradek.broker.security.SaslMechanism;
 import io.odradek.broker.security.ScramLogin;
 import io.odradek.broker.security.ScramMechanism;
-import io.odradek.broker.security.TokenLogins;
+import io.odradek.broker.security.DelegationTokenCredentials;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;
@@ -35,8 +35,8 @@ final class SecurityParsers {
             "eyJhbGciOiJFUzI1NiIsImtpZCI6IjEifQ.eyJzdWIiOiJhbm5hIiwiZXhwIjo0MTAyNDQ0ODAwfQ." + "A".repeat(86);
 
     /** The public key of RFC 7517's example. */
-    private static final IssuerKeys ISSUER = new IssuerKeys(
-            new IssuerKeys.Source() {
+    private static final JwksCache ISSUER = new JwksCache(
+            new JwksCache.Source() {
                 @Override
                 public String read() {
                     return """
@@ -50,37 +50,37 @@ final class SecurityParsers {
                     return "the example";
                 }
             },
-            new IssuerKeys.Pace(3_600_000, 1, 1));
+            new JwksCache.RefreshPolicy(3_600_000, 1, 1));
 
     static {
-        var _ = Thread.ofVirtual().start(ISSUER::keepUp);
+        var _ = Thread.ofVirtual().start(ISSUER::refreshForever);
     }
 
     private SecurityParsers() {}
 
-    static List<Parser> all() {
+    static List<FuzzedParser> all() {
         return List.of(
-                Parser.of(
+                FuzzedParser.of(
                         "sasl-plain",
-                        () -> List.of(Inputs.of("\0anna\0secret"), Inputs.of("anna\0anna\0wrong")),
+                        () -> List.of(FuzzInputs.of("\0anna\0secret"), FuzzInputs.of("anna\0anna\0wrong")),
                         SecurityParsers::plain),
-                Parser.of("sasl-scram", SecurityParsers::scramSeeds, SecurityParsers::scram),
-                Parser.of(
+                FuzzedParser.of("sasl-scram", SecurityParsers::scramSeeds, SecurityParsers::scram),
+                FuzzedParser.of(
                         "sasl-scram-login",
-                        () -> List.of(Inputs.of("X,s=c2FsdA==,i=1")),
+                        () -> List.of(FuzzInputs.of("X,s=c2FsdA==,i=1")),
                         SecurityParsers::login,
-                        SaslLogin.RefusedException.class),
-                Parser.of(
+                        SaslLogin.LoginFailedException.class),
+                FuzzedParser.of(
                         "sasl-oauthbearer",
                         () -> List.of(
-                                Inputs.of("n,,\u0001auth=Bearer " + TOKEN + "\u0001\u0001"),
-                                Inputs.of("n,," + "\u0001".repeat(20_000))),
+                                FuzzInputs.of("n,,\u0001auth=Bearer " + TOKEN + "\u0001\u0001"),
+                                FuzzInputs.of("n,," + "\u0001".repeat(20_000))),
                         SecurityParsers::bearer),
-                Parser.of(
+                FuzzedParser.of(
                         "jaas-line",
-                        () -> List.of(Inputs.of(
+                        () -> List.of(FuzzInputs.of(
                                 "org.x.PlainLoginModule required username=\"anna\" password='\\'s' user_b=c;")),
-                        input -> JaasLine.parse(new String(input, StandardCharsets.UTF_8)),
+                        input -> JaasEntry.parse(new String(input, StandardCharsets.UTF_8)),
                         IllegalArgumentException.class));
     }
 
@@ -89,46 +89,46 @@ final class SecurityParsers {
     }
 
     private static void bearer(byte[] input) {
-        var _ = new BearerMechanism(new BearerRules(Set.of(), "", "sub", 30), ISSUER, InstantSource.system())
+        var _ = new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), ISSUER, InstantSource.system())
                 .begin()
                 .next(ByteString.copyFrom(input));
     }
 
-    private static SaslMechanism.Conversation talk() {
+    private static SaslMechanism.Conversation beginScram() {
         var random = new SplittableRandom(1);
         return new ScramMechanism(
                         HASH,
                         () -> Map.of(new ScramUser("anna", 1), ANNA),
-                        new TokenLogins(null, Map::of, () -> 0, random),
+                        new DelegationTokenCredentials(null, Map::of, () -> 0, random),
                         random)
                 .begin();
     }
 
     private static List<byte[]> scramSeeds() {
         String first = "n,,n=anna,r=abc";
-        String challenge = ((SaslMechanism.Turn.Challenge) talk().next(ByteString.copyFromUtf8(first)))
+        String challenge = ((SaslMechanism.SaslResult.Challenge) beginScram().next(ByteString.copyFromUtf8(first)))
                 .message()
                 .toStringUtf8();
         String last = "c=biws," + challenge.substring(0, challenge.indexOf(',')) + ",p=AAAA";
         return List.of(
-                Inputs.pair(buffer(first), buffer(last)),
-                Inputs.pair(buffer("y,a=anna,n=anna,r=abc,tokenauth=false"), buffer(last)));
+                FuzzInputs.pair(buffer(first), buffer(last)),
+                FuzzInputs.pair(buffer("y,a=anna,n=anna,r=abc,tokenauth=false"), buffer(last)));
     }
 
     private static ByteBuffer buffer(String text) {
-        return ByteBuffer.wrap(Inputs.of(text));
+        return ByteBuffer.wrap(FuzzInputs.of(text));
     }
 
     /** The client's two messages. */
     private static void scram(byte[] input) {
-        SaslMechanism.Conversation server = talk();
-        if (server.next(ByteString.copyFrom(Inputs.first(input))) instanceof SaslMechanism.Turn.Challenge) {
-            var _ = server.next(ByteString.copyFrom(Inputs.rest(input)));
+        SaslMechanism.Conversation server = beginScram();
+        if (server.next(ByteString.copyFrom(FuzzInputs.first(input))) instanceof SaslMechanism.SaslResult.Challenge) {
+            var _ = server.next(ByteString.copyFrom(FuzzInputs.rest(input)));
         }
     }
 
     /** What a server answers, behind the client's own nonce. */
-    private static void login(byte[] input) throws SaslLogin.RefusedException {
+    private static void login(byte[] input) throws SaslLogin.LoginFailedException {
         String text = new String(input, StandardCharsets.UTF_8);
         if (text.matches("(?s).*i=\\d{3,}.*")) {
             return; // So many iterations are allowed, and take their time.

@@ -40,7 +40,7 @@ import org.pcollections.TreePVector;
 final class WireParsers {
     private static final UUID TOPIC = new UUID(1, 2);
 
-    /** The topic that {@link FullMessages} speaks of. */
+    /** The topic that {@link PopulatedMessages} speaks of. */
     private static final ClusterImage IMAGE = image();
 
     /** OpenTelemetry's message of one sum: a{k=v} is 12. */
@@ -48,38 +48,38 @@ final class WireParsers {
 
     private WireParsers() {}
 
-    static List<Parser> all() {
+    static List<FuzzedParser> all() {
         return List.of(
-                Parser.of(
+                FuzzedParser.of(
                         "client-metrics",
                         () -> List.of(HexFormat.of().parseHex(SUM)),
                         input -> OtlpReader.read(ByteBuffer.wrap(input)),
                         IOException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "requests",
                         () -> messages("Request"),
                         WireParsers::request,
                         MalformedMessageException.class,
                         UnsupportedVersionException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "responses",
                         () -> messages("Response"),
                         WireParsers::response,
                         MalformedMessageException.class,
                         UnsupportedVersionException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "group-records",
                         () -> records(GroupRecords::readKey),
                         input -> record(input, CoordinatorRecord::readGroup),
                         MalformedMessageException.class,
                         UnsupportedVersionException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "transaction-records",
                         () -> records(TransactionRecords::readKey),
                         input -> record(input, CoordinatorRecord::readTransaction),
                         MalformedMessageException.class,
                         UnsupportedVersionException.class),
-                Parser.of("embedded-subscriptions", WireParsers::embedded, input -> {
+                FuzzedParser.of("embedded-subscriptions", WireParsers::embedded, input -> {
                     SubscriptionParser.parse(input);
                     EmbeddedParser.parse(input, IMAGE);
                 }));
@@ -92,7 +92,7 @@ final class WireParsers {
         for (ApiKey key : ApiKey.values()) {
             Class<?> type = Class.forName("io.odradek.wire.message." + key.apiName() + kind);
             for (short version = key.minVersion(); version <= key.maxVersion(); version++) {
-                Message message = FullMessages.of(type, version);
+                Message message = PopulatedMessages.of(type, version);
                 if (message instanceof Request request) {
                     boolean named = key.requestHeaderVersion(version) > 0;
                     all.add(frame(OutFrame.request(1, named ? "client" : "", request, version), new byte[0]));
@@ -121,8 +121,8 @@ final class WireParsers {
         short version = header.requestApiVersion();
         byte[] written = frame(OutFrame.request(header.correlationId(), header.clientId(), body, version), new byte[0]);
         WireReader again = new WireReader(ByteBuffer.wrap(written));
-        Rule.same(header, Frames.readRequestHeader(again));
-        Rule.same(body, Frames.readRequestBody(again, header));
+        FuzzInvariants.assertRoundTrip(header, Frames.readRequestHeader(again));
+        FuzzInvariants.assertRoundTrip(body, Frames.readRequestBody(again, header));
     }
 
     private static void response(byte[] input) {
@@ -136,7 +136,7 @@ final class WireParsers {
         Response body = Frames.readResponseBody(in, key, version);
         WireReader again = new WireReader(ByteBuffer.wrap(frame(OutFrame.response(id, body, version), new byte[0])));
         var _ = Frames.readResponseHeader(again, key, version);
-        Rule.same(body, Messages.readResponse(key, again, version));
+        FuzzInvariants.assertRoundTrip(body, Messages.readResponse(key, again, version));
     }
 
     // Records of coordinators: a key and a value, of which an empty one is none.
@@ -161,19 +161,19 @@ final class WireParsers {
             Class<?> value = Class.forName(key.getClass().getName().replaceFirst("Key$", "Value"));
             for (short version = 0; version <= value.getField("MAX_VERSION").getShort(null); version++) {
                 CoordinatorRecord record = new CoordinatorRecord(
-                        (CoordinatorKey) FullMessages.of(key.getClass(), (short) 0),
-                        (CoordinatorValue) FullMessages.of(value, version),
+                        (CoordinatorKey) PopulatedMessages.of(key.getClass(), (short) 0),
+                        (CoordinatorValue) PopulatedMessages.of(value, version),
                         version);
-                all.add(Inputs.pair(record.keyBytes(), Objects.requireNonNull(record.valueBytes())));
+                all.add(FuzzInputs.pair(record.keyBytes(), Objects.requireNonNull(record.valueBytes())));
             }
         }
         return all;
     }
 
     private static void record(byte[] input, Records records) {
-        ByteBuffer value = Inputs.rest(input);
-        Optional<CoordinatorRecord> read = records.read(Inputs.first(input), value.hasRemaining() ? value : null);
-        read.ifPresent(record -> Rule.same(read, records.read(record.keyBytes(), record.valueBytes())));
+        ByteBuffer value = FuzzInputs.rest(input);
+        Optional<CoordinatorRecord> read = records.read(FuzzInputs.first(input), value.hasRemaining() ? value : null);
+        read.ifPresent(record -> FuzzInvariants.assertRoundTrip(read, records.read(record.keyBytes(), record.valueBytes())));
     }
 
     // What consumers of the classic protocol tell each other.
@@ -182,7 +182,7 @@ final class WireParsers {
         List<byte[]> all = new ArrayList<>();
         for (Class<?> type : List.of(ConsumerProtocolSubscription.class, ConsumerProtocolAssignment.class)) {
             for (short version = 0; version <= ConsumerProtocolSubscription.MAX_VERSION; version++) {
-                Message message = FullMessages.of(type, version);
+                Message message = PopulatedMessages.of(type, version);
                 ByteBuffer bytes = ByteBuffer.allocate(Short.BYTES + message.size(version));
                 message.write(new WireWriter(bytes.putShort(version)), version);
                 all.add(bytes.array());

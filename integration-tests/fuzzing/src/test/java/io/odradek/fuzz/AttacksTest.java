@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.security.JaasLine;
-import io.odradek.broker.tls.PrincipalRules;
+import io.odradek.broker.security.JaasEntry;
+import io.odradek.broker.tls.SslPrincipalMapper;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.Compression;
@@ -32,19 +32,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What has brought down brokers of Kafka and its like, each kind by its name. Replicas that strangers claim to be:
- * {@code FollowersTest}.
+ * {@code ReplicaFetchGuardTest}.
  */
 final class AttacksTest {
     private static final Duration HANG = Duration.ofMinutes(1);
-    private static final int UNPACKED_BYTES_MAX = 64 << 10;
+    private static final int DECOMPRESSED_BYTES_MAX = 64 << 10;
 
     /** Checks that the input is refused or read without much memory. */
-    private static void stands(String parser, byte[] input) {
-        assertTimeoutPreemptively(HANG, () -> Rule.check(Parsers.named(parser), input));
+    private static void assertSurvives(String parser, byte[] input) {
+        assertTimeoutPreemptively(HANG, () -> FuzzInvariants.check(FuzzedParsers.named(parser), input));
     }
 
     @Test
-    void countsThatClaimMoreThanHasArrivedTakeNoMemory() throws Exception {
+    void countsLargerThanTheInputAllocateNoMemory() throws Exception {
         // Wherever a request has its counts and lengths: a huge one of two, four and five bytes.
         for (byte[] huge : new byte[][] {
             {0x7f, (byte) 0xff},
@@ -54,12 +54,12 @@ final class AttacksTest {
             {(byte) 0xc0, (byte) 0x84, 0x3d}
         }) {
             for (String parser : new String[] {"requests", "group-records", "record-batches", "producer-snapshot"}) {
-                Parser parsed = Parsers.named(parser);
+                FuzzedParser parsed = FuzzedParsers.named(parser);
                 for (byte[] seed : parsed.seeds().all()) {
                     for (int at = 0; at + huge.length <= seed.length; at += 1 + seed.length / 50) {
                         byte[] input = seed.clone();
                         System.arraycopy(huge, 0, input, at, huge.length);
-                        Rule.check(parsed, input);
+                        FuzzInvariants.check(parsed, input);
                     }
                 }
             }
@@ -67,33 +67,33 @@ final class AttacksTest {
     }
 
     @Test
-    void aFloodOfTaggedFieldsIsSteppedOverOrRefused() {
+    void aFloodOfTaggedFieldsIsSkippedOrRejected() {
         // Metadata 9: no topics, two questions, then as many fields of no bytes as may be, and one more.
         for (int count : new int[] {10_000, 10_001}) {
             byte[] flood = new byte[30_000];
             byte[] head = {0, 3, 0, 9, 0, 0, 0, 1, -1, -1, 0, 0, 0, 0, 0, (byte) (count | 0x80), (byte) (count >> 7)};
             System.arraycopy(head, 0, flood, 0, head.length);
-            stands("requests", flood);
+            assertSurvives("requests", flood);
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    void aBombIsRefusedBeforeItHasUnpacked(Compression codec) {
-        byte[] bomb = Inputs.of(new BatchBuilder()
+    void aDecompressionBombIsRejectedEarly(Compression codec) {
+        byte[] bomb = FuzzInputs.of(new BatchBuilder()
                 .compression(codec)
                 .add(1, null, ByteBuffer.allocate(16 << 20))
                 .build());
         assertTrue(bomb.length < 1 << 20, bomb.length + " bytes");
         RecordBatchView batch = new RecordBatchView().wrap(ByteBuffer.wrap(bomb), 0);
-        var refused = assertThrows(MalformedRecordException.class, () -> new RecordIterator(batch, UNPACKED_BYTES_MAX));
+        var refused = assertThrows(MalformedRecordException.class, () -> new RecordIterator(batch, DECOMPRESSED_BYTES_MAX));
         assertEquals(RejectReason.TOO_LARGE, refused.reason());
-        stands("record-batches", bomb);
+        assertSurvives("record-batches", bomb);
     }
 
     /** The JDK's stream calls itself for each of them, until the stack is at its end. */
     @Test
-    void aHundredThousandEmptyGzipMembersAreNothing() throws IOException {
+    void aHundredThousandEmptyGzipMembersAreHarmless() throws IOException {
         ByteArrayOutputStream member = new ByteArrayOutputStream();
         new GZIPOutputStream(member).close();
         ByteBuffer header = new BatchBuilder()
@@ -107,13 +107,13 @@ final class AttacksTest {
             batch.put(member.toByteArray());
         }
         batch.putInt(BatchFormat.LENGTH, batch.capacity() - BatchFormat.PREFIX);
-        var records = new RecordIterator(new RecordBatchView().wrap(batch, 0), UNPACKED_BYTES_MAX);
+        var records = new RecordIterator(new RecordBatchView().wrap(batch, 0), DECOMPRESSED_BYTES_MAX);
         assertThrows(MalformedRecordException.class, records::next);
-        stands("gzip", Arrays.copyOfRange(batch.array(), BatchFormat.RECORDS, batch.capacity()));
+        assertSurvives("gzip", Arrays.copyOfRange(batch.array(), BatchFormat.RECORDS, batch.capacity()));
     }
 
     @Test
-    void aStringNeverGrowsBeyondWhatAnAnswerCanHold() {
+    void aStringNeverGrowsBeyondWhatAResponseCanHold() {
         ByteBuffer frame = ByteBuffer.allocate(4 + 2 + 20_000);
         Arrays.fill(frame.array(), (byte) 0xff);
         frame.putInt(1).putShort((short) 20_000).rewind();
@@ -122,7 +122,7 @@ final class AttacksTest {
                 () -> Messages.readRequest(ApiKey.METADATA, new WireReader(frame), (short) 1));
         assertTrue(String.valueOf(refused.getMessage()).contains("not UTF-8"), refused.getMessage());
 
-        byte[] name = Inputs.of("é".repeat(10_000));
+        byte[] name = FuzzInputs.of("é".repeat(10_000));
         frame.position(6).put(name).rewind();
         MetadataRequest read =
                 (MetadataRequest) Messages.readRequest(ApiKey.METADATA, new WireReader(frame), (short) 1);
@@ -132,27 +132,27 @@ final class AttacksTest {
     }
 
     @Test
-    void whatIsLongOrDeepDoesNotExhaustTheStack() {
+    void longOrDeeplyNestedInputDoesNotOverflowTheStack() {
         String secret = "x".repeat(100_000);
         assertEquals(
                 secret,
-                JaasLine.parse("PlainLoginModule required password=\"" + secret + "\" a='" + secret + "';")
+                JaasEntry.parse("PlainLoginModule required password=\"" + secret + "\" a='" + secret + "';")
                         .options()
                         .get("password"));
-        stands("principal-rules", Inputs.of("RULE:" + "(".repeat(100_000) + "/$1/"));
-        stands("principal-rules", Inputs.of("RULE:" + "(".repeat(5000) + ")".repeat(5000) + "/$1/"));
-        stands("pem", Inputs.of("-----BEGIN CERTIFICATE-----\n" + "A".repeat(1_000_000)));
-        stands("server-properties", Inputs.of("a=" + "\\\n".repeat(100_000)));
+        assertSurvives("principal-rules", FuzzInputs.of("RULE:" + "(".repeat(100_000) + "/$1/"));
+        assertSurvives("principal-rules", FuzzInputs.of("RULE:" + "(".repeat(5000) + ")".repeat(5000) + "/$1/"));
+        assertSurvives("pem", FuzzInputs.of("-----BEGIN CERTIFICATE-----\n" + "A".repeat(1_000_000)));
+        assertSurvives("server-properties", FuzzInputs.of("a=" + "\\\n".repeat(100_000)));
     }
 
     @Test
-    void aNameThatNoRuleCanMakeIsRefusedAtOnce() {
+    void aRuleWithAnInvalidReplacementIsRejectedWhenParsed() {
         for (String rules : new String[] {"RULE:CN=(.*)/$2/", "RULE:CN=(.*)/$x/", "RULE:CN=(.*)/$/"}) {
-            assertThrows(IllegalArgumentException.class, () -> PrincipalRules.parse(rules), rules);
+            assertThrows(IllegalArgumentException.class, () -> SslPrincipalMapper.parse(rules), rules);
         }
         assertEquals(
                 "anna",
-                PrincipalRules.parse("RULE:(?x)CN=(.*) # a name/$1/")
+                SslPrincipalMapper.parse("RULE:(?x)CN=(.*) # a name/$1/")
                         .apply("CN=anna")
                         .orElseThrow());
     }

@@ -29,16 +29,16 @@ final class CorpusTest {
     private static final byte[] BYTES = {0, 1, 0x7f, (byte) 0x80, (byte) 0xff};
 
     /** How many neighbours one parser's inputs have together. */
-    private static final int NEIGHBOURS = 5000;
+    private static final int MUTATIONS = 5000;
 
     @TestFactory
-    Stream<DynamicTest> everyParserAnswers() {
-        return Parsers.ALL.stream()
+    Stream<DynamicTest> everyParserSurvivesItsCorpus() {
+        return FuzzedParsers.ALL.stream()
                 .map(parser -> DynamicTest.dynamicTest(
                         parser.name(), () -> assertTimeoutPreemptively(HANG, () -> replay(parser))));
     }
 
-    private static void replay(Parser parser) throws Exception {
+    private static void replay(FuzzedParser parser) throws Exception {
         for (ByteString input : CORPUS.inputs(parser)) {
             check(parser, input.toByteArray(), Base64.getEncoder().encodeToString(input.toByteArray()));
         }
@@ -47,12 +47,12 @@ final class CorpusTest {
         parser.body().parse(seeds.getFirst().clone());
         for (int i = 0; i < seeds.size(); i++) {
             check(parser, seeds.get(i), "seed " + i);
-            neighbours(parser, seeds.get(i), "seed " + i, NEIGHBOURS / seeds.size());
+            checkMutations(parser, seeds.get(i), "seed " + i, MUTATIONS / seeds.size());
         }
     }
 
     /** The input cut off, and with one byte exchanged, at as many places as {@code count} allows. */
-    private static void neighbours(Parser parser, byte[] input, String name, int count) {
+    private static void checkMutations(FuzzedParser parser, byte[] input, String name, int count) {
         int step = Math.max(1, input.length * (BYTES.length + 1) / Math.max(1, count));
         for (int at = 0; at < input.length; at += step) {
             check(parser, Arrays.copyOf(input, at), name + " cut at " + at);
@@ -64,9 +64,9 @@ final class CorpusTest {
         }
     }
 
-    private static void check(Parser parser, byte[] input, String name) {
+    private static void check(FuzzedParser parser, byte[] input, String name) {
         try {
-            Rule.check(parser, input);
+            FuzzInvariants.check(parser, input);
         } catch (Exception | Error e) {
             throw new AssertionError(parser + " does not stand " + name, e);
         }
@@ -74,9 +74,9 @@ final class CorpusTest {
 
     @Test
     void theCorpusIsSmallAndAllOfItIsReplayed() throws IOException {
-        Set<Path> known = Parsers.ALL.stream().map(CORPUS::of).collect(Collectors.toSet());
+        Set<Path> known = FuzzedParsers.ALL.stream().map(CORPUS::of).collect(Collectors.toSet());
         long bytes = 0;
-        try (Stream<Path> files = Files.list(CORPUS.folder())) {
+        try (Stream<Path> files = Files.list(CORPUS.directory())) {
             for (Path file : files.toList()) {
                 assertTrue(known.contains(file), file + " is of no parser");
                 bytes += Files.size(file);

@@ -6,20 +6,20 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterFailure extends RuntimeException {
     private final String property;
 
-    ClusterFailure(long seed, String property, String what, String trace, @Nullable Throwable cause) {
-        this(seed, "--replay", property, what, trace, cause);
+    ClusterFailure(long seed, String property, String detail, String trace, @Nullable Throwable cause) {
+        this(seed, "--replay", property, detail, trace, cause);
     }
 
     /**
      * @param replay options that have the seed run again
      */
-    ClusterFailure(long seed, String replay, String property, String what, String trace, @Nullable Throwable cause) {
+    ClusterFailure(long seed, String replay, String property, String detail, String trace, @Nullable Throwable cause) {
         super("""
                 %s does not hold under seed %d: %s
                 Replay: integration-tests/simulate %s %d
                 Before that:
                 %s\
-                """.formatted(property, seed, what, replay, seed, trace), cause);
+                """.formatted(property, seed, detail, replay, seed, trace), cause);
         this.property = property;
     }
 

@@ -73,11 +73,11 @@ public record ClusterSwarm(
      * acknowledgement: then the last one that has a record is met more often.
      *
      * @param logDirs of each broker
-     * @param exchanges how much of all faults takes disks out of brokers
+     * @param replacements how much of all faults takes disks out of brokers
      * @param ofControllers the same, of controllers
      */
-    public record Disks(int logDirs, double exchanges, double ofControllers) {
-        static final Disks STAY = new Disks(1, 0, 0);
+    public record Disks(int logDirs, double replacements, double ofControllers) {
+        static final Disks FIXED = new Disks(1, 0, 0);
     }
 
     /** What clients do. */
@@ -91,8 +91,8 @@ public record ClusterSwarm(
             int inFlight,
             long pauseMsMax,
             int rollMs,
-            Grouping grouping,
-            Operating operating) {
+            GroupLoad groupLoad,
+            AdminLoad adminLoad) {
 
         Load withReplicas(int count, int inSyncAtLeast) {
             return new Load(
@@ -105,8 +105,8 @@ public record ClusterSwarm(
                     inFlight,
                     pauseMsMax,
                     rollMs,
-                    grouping,
-                    operating);
+                    groupLoad,
+                    adminLoad);
         }
     }
 
@@ -117,17 +117,17 @@ public record ClusterSwarm(
      * @param lifeMsMax how long each of their lives is written to, at most
      * @param moveEveryMsMax between two acts of one who moves partitions, at most; 0 for nobody
      */
-    public record Operating(int churns, long lifeMsMax, long moveEveryMsMax) {}
+    public record AdminLoad(int churns, long lifeMsMax, long moveEveryMsMax) {}
 
     /**
      * Consumer groups.
      *
      * @param groups how many, 0 for none
      * @param members places in each
-     * @param statics part of the places whose members have instance ids
+     * @param staticFraction part of the places whose members have instance ids
      * @param lifeMsMax how long a member lives before it goes, at most; 0 for ever
      */
-    public record Grouping(int groups, int members, double statics, long lifeMsMax) {}
+    public record GroupLoad(int groups, int members, double staticFraction, long lifeMsMax) {}
 
     /** Draws one. */
     public static ClusterSwarm draw(RandomGenerator random) {
@@ -137,7 +137,7 @@ public record ClusterSwarm(
         boolean slow = random.nextInt(4) == 0;
         long delayMax = slow ? 30_000_000 : 1_000_000;
         int replicas = Math.min(brokers, random.nextInt(6) == 0 ? 1 + random.nextInt(3) : 3);
-        ClusterSwarm drawn = new ClusterSwarm(
+        ClusterSwarm config = new ClusterSwarm(
                 brokers,
                 random.nextInt(4) == 0,
                 1 + random.nextInt(2),
@@ -176,15 +176,15 @@ public record ClusterSwarm(
                         1 + random.nextInt(5),
                         (long) pick(random, 20, 100, 400),
                         (int) pick(random, 300, 2_000, 600_000),
-                        grouping(random),
-                        new Operating((int) pick(random, 0, 0, 1, 2), (long) pick(random, 100, 2_000, 10_000), (long)
+                        groupLoad(random),
+                        new AdminLoad((int) pick(random, 0, 0, 1, 2), (long) pick(random, 100, 2_000, 10_000), (long)
                                 pick(random, 0, 0, 1_000, 8_000))),
-                Disks.STAY);
+                Disks.FIXED);
         // Last of all: whose disks stay is as it was before others' were exchanged.
-        return brokers > 1 && random.nextInt(3) == 0 ? drawn.withExchangedDisks(random) : drawn;
+        return brokers > 1 && random.nextInt(3) == 0 ? config.withReplacedDisks(random) : config;
     }
 
-    private ClusterSwarm withExchangedDisks(RandomGenerator random) {
+    private ClusterSwarm withReplacedDisks(RandomGenerator random) {
         int replicas = 2 + random.nextInt(2);
         return new ClusterSwarm(
                 brokers,
@@ -224,13 +224,13 @@ public record ClusterSwarm(
                         load.inFlight,
                         20,
                         load.rollMs,
-                        load.grouping,
-                        load.operating),
+                        load.groupLoad,
+                        load.adminLoad),
                 disks);
     }
 
-    private static Grouping grouping(RandomGenerator random) {
-        return new Grouping(
+    private static GroupLoad groupLoad(RandomGenerator random) {
+        return new GroupLoad(
                 (int) pick(random, 0, 0, 0, 0, 1, 2), 1 + random.nextInt(4), pick(random, 0, 0, 0.5, 1), (long)
                         pick(random, 0, 6_000, 20_000));
     }

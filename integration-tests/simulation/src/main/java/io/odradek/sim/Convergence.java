@@ -13,11 +13,11 @@ final class Convergence {
     private Convergence() {}
 
     static boolean reached(List<SimHost> hosts) {
-        return missing(hosts).isEmpty();
+        return describePending(hosts).isEmpty();
     }
 
     /** What is not as it should be, for people; empty when all is. */
-    static String missing(List<SimHost> hosts) {
+    static String describePending(List<SimHost> hosts) {
         List<ControllerCore> active = hosts.stream()
                 .map(SimHost::controller)
                 .filter(c -> c != null && c.active())

@@ -1,11 +1,11 @@
 package io.odradek.sim;
 
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.History;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
-import io.odradek.sim.client.Written;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.client.RecordId;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
@@ -32,17 +32,17 @@ final class LivenessSimulation {
     /** More than this between two acknowledgements of a partition is an outage. */
     private static final long GAP_MS_MAX = 1_500;
 
-    private static final List<Address> PARTITIONS =
-            IntStream.range(0, 3).mapToObj(p -> new Address("t", p)).toList();
+    private static final List<SimPartition> PARTITIONS =
+            IntStream.range(0, 3).mapToObj(p -> new SimPartition("t", p)).toList();
 
     private final long seed;
     private final PermanentFault fault;
     private final boolean onActiveController;
     private final ScriptedCluster cluster;
-    private final Map<Address, Long> acknowledgedMs = new HashMap<>();
+    private final Map<SimPartition, Long> acknowledgedMs = new HashMap<>();
     private long outageEndMs;
 
-    LivenessSimulation(long seed, Bugs bugs) {
+    LivenessSimulation(long seed, BugHooks bugs) {
         int faults = PermanentFault.values().length;
         this.seed = seed;
         this.fault = List.of(PermanentFault.values()).get(Math.floorMod(seed, faults));
@@ -84,7 +84,7 @@ final class LivenessSimulation {
         long outageMs = Math.max(0, outageEndMs - faultMs);
         if (outageMs > RECOVERY_MS) {
             throw new IllegalStateException("writes still waited %d ms after the fault; %s"
-                    .formatted(outageMs, Convergence.missing(cluster.hosts)));
+                    .formatted(outageMs, Convergence.describePending(cluster.hosts)));
         }
         if (!epochs.equals(leaderEpochs())) {
             throw new IllegalStateException("leadership flaps: epochs %s, then %s".formatted(epochs, leaderEpochs()));
@@ -99,7 +99,7 @@ final class LivenessSimulation {
     }
 
     private void readAll() {
-        for (Address at : PARTITIONS) {
+        for (SimPartition at : PARTITIONS) {
             var reader = new LogReader(cluster.client(), cluster.history, at);
             reader.begin();
             reader.finish();
@@ -125,7 +125,7 @@ final class LivenessSimulation {
                 .toList();
     }
 
-    private void closeGap(Address at) {
+    private void closeGap(SimPartition at) {
         if (nowMs() - acknowledgedMs.getOrDefault(at, 0L) > GAP_MS_MAX) {
             outageEndMs = nowMs();
         }
@@ -136,16 +136,16 @@ final class LivenessSimulation {
         return cluster.world.scheduler().nowNanos() / MS;
     }
 
-    private final class Acknowledgements implements History {
+    private final class Acknowledgements implements ClientHistory {
         @Override
-        public void acknowledged(Address at, Written first, int count, long offset) {
+        public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
             closeGap(at);
             cluster.history.acknowledged(at, first, count, offset);
         }
 
         @Override
-        public void surprised(String who, String what) {
-            cluster.history.surprised(who, what);
+        public void unexpected(String who, String what) {
+            cluster.history.unexpected(who, what);
         }
     }
 }

@@ -18,34 +18,34 @@ final class Minimiser {
     }
 
     /** What was left of a run. */
-    record Smallest(ClusterFailure failure, Set<Integer> spared, int faults, int runs) {}
+    record Smallest(ClusterFailure failure, Set<Integer> skipped, int faults, int runs) {}
 
     /** Empty when the seed does not fail. */
     Optional<Smallest> minimise() {
-        Simulation whole = new Simulation(seed);
-        Optional<ClusterFailure> first = failure(whole);
+        Simulation fullRun = new Simulation(seed);
+        Optional<ClusterFailure> first = failure(fullRun);
         if (first.isEmpty()) {
             return Optional.empty();
         }
         ClusterFailure smallest = first.get();
-        int strikes = whole.strikes();
-        Set<Integer> spared = new HashSet<>();
-        for (int width = Math.max(1, strikes / 2); width >= 1; width /= 2) {
-            for (int at = 0; at < strikes && runs < RUNS_MAX; at += width) {
-                Set<Integer> more = new HashSet<>(spared);
-                for (int i = at; i < Math.min(strikes, at + width); i++) {
+        int faultCount = fullRun.faultCount();
+        Set<Integer> skipped = new HashSet<>();
+        for (int width = Math.max(1, faultCount / 2); width >= 1; width /= 2) {
+            for (int at = 0; at < faultCount && runs < RUNS_MAX; at += width) {
+                Set<Integer> more = new HashSet<>(skipped);
+                for (int i = at; i < Math.min(faultCount, at + width); i++) {
                     more.add(i);
                 }
-                if (more.size() > spared.size()) {
+                if (more.size() > skipped.size()) {
                     Optional<ClusterFailure> still = failure(new Simulation(seed, more, false));
                     if (still.isPresent() && still.get().property().equals(smallest.property())) {
-                        spared = more;
+                        skipped = more;
                         smallest = still.get();
                     }
                 }
             }
         }
-        return Optional.of(new Smallest(smallest, spared, strikes - spared.size(), runs));
+        return Optional.of(new Smallest(smallest, skipped, faultCount - skipped.size(), runs));
     }
 
     private Optional<ClusterFailure> failure(Simulation simulation) {

@@ -1,6 +1,6 @@
 package io.odradek.sim;
 
-import io.odradek.sim.plant.Plant;
+import io.odradek.sim.plant.PlantedBug;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -16,38 +16,38 @@ final class MutationTable {
     }
 
     /** Which checker found it, after how many seeds. */
-    record Found(Plant plant, String property, long seeds, String what) {}
+    record Found(PlantedBug bug, String property, long seeds, String message) {}
 
     /** Empty when no seed showed it. */
-    Optional<Found> find(Plant plant) {
+    Optional<Found> find(PlantedBug bug) {
         for (long seed = from; seed < from + seedsMax; seed++) {
             try {
-                new Simulation(seed, world(plant, seed), Set.of(), plant, false).run();
+                new Simulation(seed, world(bug, seed), Set.of(), bug, false).run();
             } catch (ClusterFailure failure) {
                 String first =
                         String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-                return Optional.of(new Found(plant, failure.property(), seed - from + 1, first));
+                return Optional.of(new Found(bug, failure.property(), seed - from + 1, first));
             }
         }
         return Optional.empty();
     }
 
     /** As any seed draws it, but where chance would have to play along too often. */
-    private static ClusterSwarm world(Plant plant, long seed) {
-        ClusterSwarm drawn = ClusterSwarm.draw(new SplittableRandom(seed));
-        return plant == Plant.FOLLOWER_CLAIMS_FLUSHED ? drawn.withFailingPower() : drawn;
+    private static ClusterSwarm world(PlantedBug bug, long seed) {
+        ClusterSwarm config = ClusterSwarm.draw(new SplittableRandom(seed));
+        return bug == PlantedBug.FOLLOWER_CLAIMS_FLUSHED ? config.withFailingPower() : config;
     }
 
     /** Prints the table; false when one was not found. */
     boolean print() {
         boolean all = true;
         System.out.println("| planted | found by | seeds |\n|---|---|---|");
-        for (Plant plant : Plant.values()) {
-            Optional<Found> found = find(plant);
+        for (PlantedBug bug : PlantedBug.values()) {
+            Optional<Found> found = find(bug);
             all &= found.isPresent();
             System.out.printf(
                     "| %s | %s | %s |%n",
-                    plant.description(),
+                    bug.description(),
                     found.map(Found::property).orElse("nobody"),
                     found.map(f -> String.valueOf(f.seeds)).orElse("more than " + seedsMax));
         }

@@ -1,8 +1,8 @@
 package io.odradek.sim;
 
 import io.odradek.raft.sim.Scheduler;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.History;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.PartitionMover;
 import io.odradek.sim.client.SimClient;
@@ -25,7 +25,7 @@ final class OutageSimulation {
     private static final long MS = 1_000_000;
     private static final int NODES = 4;
     private static final int PARTITIONS = 4;
-    private static final int LOSSES = 8;
+    private static final int NODE_FAILURES = 8;
 
     /** Of Apache's clients: for an answer, and for a write to be acknowledged. */
     private static final int CLIENT_TIMEOUT_MS = 30_000;
@@ -33,36 +33,36 @@ final class OutageSimulation {
     /** A lost controller, then a lost leader, over a slow network and slow disks, cost less than four seconds. */
     private static final long WAIT_MS_MAX = 6_000;
 
-    private static final long WHOLE_NANOS_MAX = 100_000 * MS;
+    private static final long RECOVERY_NANOS_MAX = 100_000 * MS;
     private static final long STEP_NANOS = 10 * MS;
     private static final int OPERATOR = 2001;
     private static final int WRITER = 2002;
 
     private final long seed;
     private final SplittableRandom random;
-    private final QuietWorld world;
-    private final Trace trace;
+    private final FaultFreeWorld world;
+    private final EventTrace trace;
     private final List<Integer> ids = IntStream.rangeClosed(1, NODES).boxed().toList();
-    private final List<Address> partitions =
-            IntStream.range(0, PARTITIONS).mapToObj(p -> new Address("t", p)).toList();
+    private final List<SimPartition> partitions =
+            IntStream.range(0, PARTITIONS).mapToObj(p -> new SimPartition("t", p)).toList();
     private final List<SimHost> hosts = new ArrayList<>();
-    private final History history = new History() {
+    private final ClientHistory history = new ClientHistory() {
         @Override
-        public void surprised(String who, String what) {
+        public void unexpected(String who, String what) {
             throw failed("NoSurprises", who + ": " + what);
         }
 
         @Override
-        public void told(String who, Address at, String what) {
+        public void trace(String who, SimPartition at, String what) {
             trace.note(who + ", " + at + ": " + what);
         }
     };
 
-    OutageSimulation(long seed, boolean loud) {
+    OutageSimulation(long seed, boolean verbose) {
         this.seed = seed;
         this.random = new SplittableRandom(seed);
-        this.world = new QuietWorld(random, this::note);
-        this.trace = new Trace(world.scheduler(), loud);
+        this.world = new FaultFreeWorld(random, this::note);
+        this.trace = new EventTrace(world.scheduler(), verbose);
         world.streams().delay(50_000, pick(500_000, 5 * MS, 60 * MS));
         long ioNanosMax = pick(MS, 10 * MS, 100 * MS);
         // Now and then the policy is being changed, node by node.
@@ -111,16 +111,16 @@ final class OutageSimulation {
      */
     long run() {
         hosts.forEach(SimHost::start);
-        awaitWhole();
+        awaitRecovery();
         boolean[] created = {false};
         new TopicAdmin(client(OPERATOR), history).create("t", PARTITIONS, 3, () -> created[0] = true);
         await("the topic is created", () -> created[0]);
         var producer = new IdempotentProducer(client(WRITER), history, partitions, 5, 10 * MS, CLIENT_TIMEOUT_MS);
         producer.begin();
-        for (int loss = 0; loss < LOSSES; loss++) {
+        for (int loss = 0; loss < NODE_FAILURES; loss++) {
             scheduler().run(random.nextLong(3_000) * MS);
-            lose(hosts.get(random.nextInt(NODES)), WRITER + 1 + loss);
-            awaitWhole();
+            failNode(hosts.get(random.nextInt(NODES)), WRITER + 1 + loss);
+            awaitRecovery();
             check(producer);
         }
         producer.end();
@@ -129,7 +129,7 @@ final class OutageSimulation {
         return producer.longestWaitNanos() / MS;
     }
 
-    private void lose(SimHost victim, int operator) {
+    private void failNode(SimHost victim, int operator) {
         note("node " + victim.id() + " is lost");
         if (random.nextInt(4) == 0) {
             victim.stop();
@@ -164,18 +164,18 @@ final class OutageSimulation {
         return new SimClient(host, scheduler(), world.streams(), ids, random.split());
     }
 
-    private void awaitWhole() {
+    private void awaitRecovery() {
         await("the cluster is whole", () -> hosts.stream().allMatch(SimHost::isUp) && Convergence.reached(hosts));
     }
 
     private void await(String what, BooleanSupplier reached) {
-        long deadline = scheduler().nowNanos() + WHOLE_NANOS_MAX;
+        long deadline = scheduler().nowNanos() + RECOVERY_NANOS_MAX;
         while (!reached.getAsBoolean()) {
             if (scheduler().nowNanos() >= deadline) {
                 throw failed(
                         "Convergence",
                         "not within %d s: %s; %s"
-                                .formatted(WHOLE_NANOS_MAX / 1_000_000_000, what, Convergence.missing(hosts)));
+                                .formatted(RECOVERY_NANOS_MAX / 1_000_000_000, what, Convergence.describePending(hosts)));
             }
             scheduler().run(STEP_NANOS);
         }

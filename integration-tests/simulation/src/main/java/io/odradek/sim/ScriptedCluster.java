@@ -7,14 +7,14 @@ import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.LogsAgree;
 import io.odradek.sim.check.ReadsAgree;
 import io.odradek.sim.check.WrittenOnceInOrder;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.History;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.TopicAdmin;
-import io.odradek.sim.client.Written;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.client.RecordId;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimHost;
 import java.util.ArrayList;
@@ -37,33 +37,33 @@ final class ScriptedCluster {
     }
 
     final SplittableRandom random;
-    final QuietWorld world;
+    final FaultFreeWorld world;
     final List<SimHost> hosts = new ArrayList<>();
     private final List<ClusterChecker> checkers =
             List.of(new AcknowledgedIsKept(), new ReadsAgree(), new WrittenOnceInOrder(), new LogsAgree());
     private int clients;
 
-    final History history = new History() {
+    final ClientHistory history = new ClientHistory() {
         @Override
-        public void acknowledged(Address at, Written first, int count, long offset) {
+        public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
             checkers.forEach(checker -> checker.acknowledged(at, first, count, offset));
         }
 
         @Override
-        public void read(Address at, long offset, Written record) {
+        public void read(SimPartition at, long offset, RecordId record) {
             checkers.forEach(checker -> checker.read(at, offset, record));
         }
 
         @Override
-        public void surprised(String who, String what) {
+        public void unexpected(String who, String what) {
             throw new IllegalStateException(who + ": " + what);
         }
     };
 
     /** Returns once all nodes serve. */
-    ScriptedCluster(long seed, Map<String, String> settings, Bugs bugs) {
+    ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs) {
         this.random = new SplittableRandom(seed);
-        this.world = new QuietWorld(random, _ -> {}, bugs);
+        this.world = new FaultFreeWorld(random, _ -> {}, bugs);
         var properties = new HashMap<>(Map.of(
                 "min.insync.replicas",
                 "2",
@@ -96,7 +96,7 @@ final class ScriptedCluster {
     }
 
     /** Produces with acks=all for that long, and until everything is acknowledged. */
-    void produce(Address at, long ms) {
+    void produce(SimPartition at, long ms) {
         var producer = new IdempotentProducer(client(), history, List.of(at), 2, 40 * MS, 1_500);
         producer.begin();
         await("the producer sends a record", 15_000, () -> !producer.isDone());
@@ -106,7 +106,7 @@ final class ScriptedCluster {
     }
 
     /** Reads the partition, and checks it against all acknowledgements and all running replicas. */
-    void verify(Address at) {
+    void verify(SimPartition at) {
         var reader = new LogReader(client(), history, at);
         reader.begin();
         reader.finish();
@@ -114,7 +114,7 @@ final class ScriptedCluster {
         checkers.forEach(checker -> checker.finished(hosts));
     }
 
-    PartitionImage partition(Address at) {
+    PartitionImage partition(SimPartition at) {
         return LatestMetadata.of(hosts)
                 .orElseThrow()
                 .topic(at.topic())
@@ -124,7 +124,7 @@ final class ScriptedCluster {
     }
 
     /** The preferred leader first. */
-    List<SimHost> replicas(Address at) {
+    List<SimHost> replicas(SimPartition at) {
         return partition(at).replicas().stream().map(id -> hosts.get(id - 1)).toList();
     }
 
@@ -158,7 +158,7 @@ final class ScriptedCluster {
         for (long waited = 0; !reached.getAsBoolean(); waited++) {
             if (waited > msMax) {
                 throw new IllegalStateException(
-                        "not within %d ms: %s; %s".formatted(msMax, what, Convergence.missing(hosts)));
+                        "not within %d ms: %s; %s".formatted(msMax, what, Convergence.describePending(hosts)));
             }
             run(1);
         }

@@ -1,7 +1,7 @@
 package io.odradek.sim;
 
 import io.odradek.raft.sim.SimulationMain;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.node.BugHooks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -97,11 +97,11 @@ public final class SimulateMain implements Callable<Integer> {
             return new MutationTable(from, seeds).print() ? 0 : 1;
         }
         if (replay == -1) {
-            Soak soak = new Soak(
+            SoakRunner soak = new SoakRunner(
                     from,
                     seeds,
                     keepGoing,
-                    failure -> System.out.println(inBrief(failure)),
+                    failure -> System.out.println(summarize(failure)),
                     run -> System.err.printf("%,d seeds so far%n", run));
             if (mixed) {
                 soak.onlyMixed();
@@ -109,7 +109,7 @@ public final class SimulateMain implements Callable<Integer> {
             System.out.println(soak.run(threads).report());
             return soak.failed() ? 1 : 0;
         }
-        return minimise ? smaller() : again();
+        return minimise ? minimiseReplay() : replayTwice();
     }
 
     private int outages() throws InterruptedException {
@@ -117,22 +117,22 @@ public final class SimulateMain implements Callable<Integer> {
             System.out.println(new OutageSimulation(replay, true).run() + " ms");
             return 0;
         }
-        Outages found = Outages.under(from, seeds, threads);
+        OutageReport found = OutageReport.run(from, seeds, threads);
         System.out.println(found);
         return found.failures().isEmpty() ? 0 : 1;
     }
 
     private int liveness() throws InterruptedException {
         if (replay != -1) {
-            System.out.println(new LivenessSimulation(replay, Bugs.NONE).run() + " ms");
+            System.out.println(new LivenessSimulation(replay, BugHooks.NONE).run() + " ms");
             return 0;
         }
-        Outages found = Outages.under(from, seeds, threads, seed -> new LivenessSimulation(seed, Bugs.NONE).run());
+        OutageReport found = OutageReport.run(from, seeds, threads, seed -> new LivenessSimulation(seed, BugHooks.NONE).run());
         System.out.println(found);
         return found.failures().isEmpty() ? 0 : 1;
     }
 
-    private String inBrief(ClusterFailure failure) {
+    private String summarize(ClusterFailure failure) {
         String message = String.valueOf(failure.getMessage());
         return keepGoing ? message.lines().findFirst().orElse("") : message;
     }
@@ -151,11 +151,11 @@ public final class SimulateMain implements Callable<Integer> {
         return 0;
     }
 
-    private int again() {
+    private int replayTwice() {
         try {
-            Simulation loud = new Simulation(replay, new HashSet<>(without), true);
-            System.out.println(loud.swarm());
-            Simulation.Result first = loud.run();
+            Simulation verbose = new Simulation(replay, new HashSet<>(without), true);
+            System.out.println(verbose.swarm());
+            Simulation.Result first = verbose.run();
             Simulation.Result second = new Simulation(replay, new HashSet<>(without), false).run();
             System.out.println(first);
             boolean same = first.traceHash() == second.traceHash();
@@ -167,7 +167,7 @@ public final class SimulateMain implements Callable<Integer> {
         }
     }
 
-    private int smaller() {
+    private int minimiseReplay() {
         Optional<Minimiser.Smallest> smallest = new Minimiser(replay).minimise();
         if (smallest.isEmpty()) {
             System.out.println("Seed " + replay + " does not fail.");
@@ -179,7 +179,7 @@ public final class SimulateMain implements Callable<Integer> {
                 smallest.get().faults(),
                 smallest.get().runs(),
                 replay,
-                Minimiser.list(smallest.get().spared()));
+                Minimiser.list(smallest.get().skipped()));
         return 1;
     }
 }

@@ -8,39 +8,39 @@ import io.odradek.raft.core.RaftCore;
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.raft.sim.SimNetwork;
 import io.odradek.sim.check.AcknowledgedIsKept;
-import io.odradek.sim.check.AnsweredAlike;
+import io.odradek.sim.check.RetriesAreIdempotent;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.CommittedOffsetsKept;
-import io.odradek.sim.check.ControllersKeepRaft;
+import io.odradek.sim.check.ControllerRaftSafety;
 import io.odradek.sim.check.InSyncHoldCommitted;
 import io.odradek.sim.check.LeaderEpochsUnique;
 import io.odradek.sim.check.LogsAgree;
 import io.odradek.sim.check.MetadataAgrees;
-import io.odradek.sim.check.NothingLeftBehind;
-import io.odradek.sim.check.NothingUnboundedGrew;
+import io.odradek.sim.check.NoStrayReplicas;
+import io.odradek.sim.check.NoUnboundedGrowth;
 import io.odradek.sim.check.OneOwner;
 import io.odradek.sim.check.ReadsAgree;
 import io.odradek.sim.check.WatermarkNeverFalls;
 import io.odradek.sim.check.WrittenOnceInOrder;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.GroupEvent;
-import io.odradek.sim.client.History;
+import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
-import io.odradek.sim.client.QueueEvent;
+import io.odradek.sim.client.ShareEvent;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.TopicAdmin;
-import io.odradek.sim.client.Written;
+import io.odradek.sim.client.RecordId;
 import io.odradek.sim.mixed.MixedWorkload;
 import io.odradek.sim.mixed.client.MixedAdmin;
 import io.odradek.sim.mixed.client.MixedClient;
 import io.odradek.sim.mixed.client.MixedPlan;
 import io.odradek.sim.mixed.model.FeatureCoverage;
-import io.odradek.sim.net.Streams;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.net.StreamNetwork;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimHost;
-import io.odradek.sim.node.World;
+import io.odradek.sim.node.SimEnvironment;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.ArrayList;
@@ -59,11 +59,11 @@ import org.jspecify.annotations.Nullable;
  * One run: a cluster is born, serves clients and suffers; then the faults end, and it must
  * converge, bring everything to its end, and have kept every promise.
  */
-public final class Simulation implements World {
+public final class Simulation implements SimEnvironment {
     private static final long MS = 1_000_000;
-    private static final long LOOK_NANOS = 100 * MS;
-    private static final long BIRTH_NANOS = 40_000 * MS;
-    private static final long HARM_NANOS = 56_000 * MS;
+    private static final long CHECK_INTERVAL_NANOS = 100 * MS;
+    private static final long SETUP_NANOS = 40_000 * MS;
+    private static final long FAULT_PHASE_NANOS = 56_000 * MS;
     private static final long CONVERGE_NANOS = 60_000 * MS;
     private static final String CLUSTER_ID = "c2ltdWxhdGVkLWNsdXN0ZQ";
     private static final int FIRST_CLIENT = 100;
@@ -71,24 +71,24 @@ public final class Simulation implements World {
 
     private final long seed;
     private final ClusterSwarm swarm;
-    private final Bugs bugs;
+    private final BugHooks bugs;
     private final SplittableRandom random;
     private final Scheduler scheduler = new Scheduler();
     private final SimNetwork<RaftMessage> raftNetwork;
-    private final Streams streams;
-    private final Trace trace;
-    private final PartitionStory story = new PartitionStory();
+    private final StreamNetwork streams;
+    private final EventTrace trace;
+    private final PartitionTracer partitionTracer = new PartitionTracer();
     private final List<SimHost> hosts = new ArrayList<>();
     private final List<Integer> brokers = new ArrayList<>();
     private final List<ClusterChecker> checkers = new ArrayList<>();
-    private final AcknowledgedIsKept kept = new AcknowledgedIsKept();
-    private final Chaos chaos;
+    private final AcknowledgedIsKept durability = new AcknowledgedIsKept();
+    private final FaultInjector faultInjector;
     private final List<IdempotentProducer> producers = new ArrayList<>();
     private final List<LogReader> readers = new ArrayList<>();
-    private final Groups groups;
-    private final Operations operations;
-    private final Transactions transactions;
-    private final ShareGroup shareGroup;
+    private final ConsumerGroupWorkload consumerGroupWorkload;
+    private final AdminWorkload adminWorkload;
+    private final TransactionWorkload transactions;
+    private final ShareGroupWorkload shareGroupWorkload;
     private final MixedWorkload mixed;
     private int clients;
     private @Nullable ClusterFailure failure;
@@ -105,39 +105,39 @@ public final class Simulation implements World {
             FeatureCoverage coverage) {}
 
     public Simulation(long seed) {
-        this(seed, Set.of(), Bugs.NONE, false);
+        this(seed, Set.of(), BugHooks.NONE, false);
     }
 
-    Simulation(long seed, Set<Integer> spared, boolean loud) {
-        this(seed, spared, Bugs.NONE, loud);
+    Simulation(long seed, Set<Integer> skipped, boolean verbose) {
+        this(seed, skipped, BugHooks.NONE, verbose);
     }
 
     /**
-     * @param spared faults, by number, that are not done
+     * @param skipped faults, by number, that are not done
      * @param bugs planted in every node
-     * @param loud prints what happens
+     * @param verbose prints what happens
      */
-    Simulation(long seed, Set<Integer> spared, Bugs bugs, boolean loud) {
-        this(seed, ClusterSwarm.draw(new SplittableRandom(seed)), MixedPlan.of(seed), spared, bugs, loud);
+    Simulation(long seed, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
+        this(seed, ClusterSwarm.draw(new SplittableRandom(seed)), MixedPlan.of(seed), skipped, bugs, verbose);
     }
 
     /** Without the mixed workload. */
-    Simulation(long seed, ClusterSwarm swarm, Set<Integer> spared, Bugs bugs, boolean loud) {
-        this(seed, swarm, MixedPlan.NONE, spared, bugs, loud);
+    Simulation(long seed, ClusterSwarm swarm, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
+        this(seed, swarm, MixedPlan.NONE, skipped, bugs, verbose);
     }
 
-    private Simulation(long seed, ClusterSwarm swarm, MixedPlan plan, Set<Integer> spared, Bugs bugs, boolean loud) {
+    private Simulation(long seed, ClusterSwarm swarm, MixedPlan plan, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
         this.seed = seed;
         this.swarm = swarm;
         this.bugs = bugs;
         this.random = new SplittableRandom(seed ^ 0x9e3779b97f4a7c15L);
         this.raftNetwork = new SimNetwork<>(scheduler, random.split());
-        this.streams = new Streams(scheduler, random.split());
-        this.trace = new Trace(scheduler, loud);
-        this.shareGroup = new ShareGroup(seed, hosts, scheduler, history(), this::client);
+        this.streams = new StreamNetwork(scheduler, random.split());
+        this.trace = new EventTrace(scheduler, verbose);
+        this.shareGroupWorkload = new ShareGroupWorkload(seed, hosts, scheduler, history(), this::client);
         this.mixed = new MixedWorkload(plan, scheduler, swarm.clockDrift());
         checkers.addAll(List.of(
-                kept,
+                durability,
                 mixed,
                 new ReadsAgree(),
                 new WrittenOnceInOrder(),
@@ -146,30 +146,30 @@ public final class Simulation implements World {
                 new InSyncHoldCommitted(),
                 new MetadataAgrees(),
                 new LogsAgree(MixedWorkload::ownsTopic),
-                new NothingLeftBehind(),
+                new NoStrayReplicas(),
                 new OneOwner(),
                 new CommittedOffsetsKept(),
-                new NothingUnboundedGrew(),
-                new ControllersKeepRaft(),
-                new AnsweredAlike()));
-        checkers.addAll(shareGroup.checkers(swarm));
+                new NoUnboundedGrowth(),
+                new ControllerRaftSafety(),
+                new RetriesAreIdempotent()));
+        checkers.addAll(shareGroupWorkload.checkers(swarm));
         raftNetwork.quality(swarm.raftNetwork());
         streams.delay(50_000, swarm.delayNanosMax());
         buildHosts();
-        this.chaos = new Chaos(
+        this.faultInjector = new FaultInjector(
                 this,
                 swarm,
                 hosts,
                 random.split(),
-                spared,
-                BadDisk.existsIn(seed, swarm) ? new BadDisk(this, hosts) : null);
-        this.groups =
-                new Groups(swarm.load().grouping(), addresses(), history(), this::client, new SplittableRandom(seed));
-        this.transactions = new Transactions(Transactions.idsOf(seed), history(), this::client);
-        List<Address> moved = new ArrayList<>(addresses());
+                skipped,
+                FaultyDiskInjector.existsIn(seed, swarm) ? new FaultyDiskInjector(this, hosts) : null);
+        this.consumerGroupWorkload =
+                new ConsumerGroupWorkload(swarm.load().groupLoad(), addresses(), history(), this::client, new SplittableRandom(seed));
+        this.transactions = new TransactionWorkload(TransactionWorkload.idsOf(seed), history(), this::client);
+        List<SimPartition> moved = new ArrayList<>(addresses());
         moved.addAll(transactions.partitions());
-        moved.addAll(shareGroup.partitions());
-        this.operations = new Operations(swarm.load(), moved, brokers, history(), this::client);
+        moved.addAll(shareGroupWorkload.partitions());
+        this.adminWorkload = new AdminWorkload(swarm.load(), moved, brokers, history(), this::client);
     }
 
     private void buildHosts() {
@@ -202,13 +202,13 @@ public final class Simulation implements World {
     }
 
     private Map<String, String> properties(int id, RandomGenerator random) {
-        Map<String, String> properties = new HashMap<>(shareGroup.properties(swarm.load()));
+        Map<String, String> properties = new HashMap<>(shareGroupWorkload.properties(swarm.load()));
         properties.putAll(mixed.properties());
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
         // Small enough to be written over many times; one host in eight has none.
         properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
-        if (id == BadDisk.HOST && BadDisk.existsIn(seed, swarm)) {
-            properties.put("log.scrub.interval.ms", String.valueOf(BadDisk.SCRUB_MS));
+        if (id == FaultyDiskInjector.HOST && FaultyDiskInjector.existsIn(seed, swarm)) {
+            properties.put("log.scrub.interval.ms", String.valueOf(FaultyDiskInjector.SCRUB_MS));
         }
         properties.put("log.roll.ms", String.valueOf(swarm.load().rollMs()));
         properties.put("min.insync.replicas", String.valueOf(swarm.load().minInSync()));
@@ -242,8 +242,8 @@ public final class Simulation implements World {
     }
 
     /** How many faults were drawn so far, done or not. */
-    public int strikes() {
-        return chaos.struck();
+    public int faultCount() {
+        return faultInjector.faultCount();
     }
 
     // ------------------------------------------------------------------ one run
@@ -254,76 +254,76 @@ public final class Simulation implements World {
     public Result run() {
         try {
             hosts.forEach(SimHost::start);
-            watch();
+            scheduleChecks();
             if (mixed.isEnabled()) {
                 startMixedWorkload();
             }
             createTopics();
-            if (!shareGroup.partitions().isEmpty()) {
-                createQueue();
+            if (!shareGroupWorkload.partitions().isEmpty()) {
+                createShareGroup();
             }
-            chaos.begin();
-            advance(HARM_NANOS);
-            chaos.end();
+            faultInjector.begin();
+            advance(FAULT_PHASE_NANOS);
+            faultInjector.end();
             raftNetwork.quality(SimNetwork.Quality.PERFECT);
             producers.forEach(IdempotentProducer::end);
-            groups.settle();
-            operations.settle();
+            consumerGroupWorkload.settle();
+            adminWorkload.settle();
             transactions.settle();
-            shareGroup.settle();
+            shareGroupWorkload.settle();
             mixed.stop();
             await("every write is acknowledged", CONVERGE_NANOS, this::allWritten);
             if (hosts.stream().anyMatch(SimHost::hasLostFiles)) {
-                advance(4 * BadDisk.SCRUB_MS * MS);
+                advance(4 * FaultyDiskInjector.SCRUB_MS * MS);
             }
             await("every replica is in sync", CONVERGE_NANOS, this::allInSync);
             await(
                     "what operators began is at its end",
                     CONVERGE_NANOS,
-                    () -> operations.missing().isEmpty());
+                    () -> adminWorkload.describePending().isEmpty());
             readAll();
-            transactions.readAnew();
+            transactions.addReaders();
             transactions.auditGroups();
             await(
                     "every transaction is decided",
                     CONVERGE_NANOS,
-                    () -> transactions.missing().isEmpty());
+                    () -> transactions.describePending().isEmpty());
             await(
                     "every group has one owner of each partition, and has read and committed all",
                     CONVERGE_NANOS,
-                    () -> groups.missing(ends()).isEmpty());
+                    () -> consumerGroupWorkload.describePending(ends()).isEmpty());
             await(
                     "the share group has finished every record",
                     CONVERGE_NANOS,
-                    () -> shareGroup.missing(ends()).isEmpty());
+                    () -> shareGroupWorkload.describePending(ends()).isEmpty());
             await(
                     "the readers of the mixed workload are at the end",
                     CONVERGE_NANOS,
-                    () -> mixed.missing(hosts).isEmpty());
+                    () -> mixed.describePending(hosts).isEmpty());
             advance(1000 * MS);
-            shareGroup.readLetters();
+            shareGroupWorkload.readDeadLetters();
             checkers.forEach(checker -> checker.finished(hosts));
             transactions.check();
         } catch (ClusterChecker.Violation violation) {
             throw failed(violation.property(), String.valueOf(violation.getMessage()), violation);
         } catch (ClusterFailure known) {
             throw known;
-        } catch (RuntimeException surprise) {
-            throw failed("NoSurprises", String.valueOf(surprise), surprise);
+        } catch (RuntimeException unexpected) {
+            throw failed("NoSurprises", String.valueOf(unexpected), unexpected);
         }
         if (failure != null) {
             throw failure;
         }
         trace.mix(scheduler.executed());
-        Map<String, Long> done = new TreeMap<>(operations.done());
-        done.putAll(transactions.done());
-        done.putAll(shareGroup.done());
+        Map<String, Long> done = new TreeMap<>(adminWorkload.counts());
+        done.putAll(transactions.counts());
+        done.putAll(shareGroupWorkload.counts());
         return new Result(
                 seed,
                 scheduler.nowNanos(),
                 scheduler.executed(),
-                kept.acknowledged(),
-                chaos.injected(),
+                durability.acknowledged(),
+                faultInjector.injected(),
                 done,
                 trace.hash(),
                 mixed.coverage());
@@ -338,10 +338,10 @@ public final class Simulation implements World {
         }
         int topics = load.topics() + (transactions.partitions().isEmpty() ? 0 : 1);
         if (topics > load.topics()) {
-            admin.create(Transactions.TOPIC, transactions.partitions().size(), load.replicas(), () -> created[0]++);
+            admin.create(TransactionWorkload.TOPIC, transactions.partitions().size(), load.replicas(), () -> created[0]++);
         }
-        await("the topics are created", BIRTH_NANOS, () -> created[0] == topics);
-        List<Address> all = addresses();
+        await("the topics are created", SETUP_NANOS, () -> created[0] == topics);
+        List<SimPartition> all = addresses();
         for (int i = 0; i < load.producers(); i++) {
             IdempotentProducer producer = new IdempotentProducer(
                     client(), history(), all, load.inFlight(), load.pauseMsMax() * MS, PRODUCE_TIMEOUT_MS);
@@ -349,14 +349,14 @@ public final class Simulation implements World {
             producer.begin();
         }
         for (int i = 0; i < load.readers(); i++) {
-            for (Address at : all) {
+            for (SimPartition at : all) {
                 readerOf(at);
             }
         }
-        groups.begin();
-        if (shareGroup.partitions().isEmpty()) {
+        consumerGroupWorkload.begin();
+        if (shareGroupWorkload.partitions().isEmpty()) {
             // Else they wait for the queue, which they move, too.
-            operations.begin();
+            adminWorkload.begin();
         }
         transactions.begin();
     }
@@ -366,32 +366,32 @@ public final class Simulation implements World {
         // Disk faults rely on a second copy.
         var placement = new MixedAdmin.Placement(brokers, Math.min(2, replicas), replicas);
         mixed.setUp(placement, () -> new MixedClient(client(), trace::detail));
-        await("the mixed workload is set up", BIRTH_NANOS, mixed::isSetUp);
+        await("the mixed workload is set up", SETUP_NANOS, mixed::isSetUp);
         mixed.start();
     }
 
-    private void createQueue() {
+    private void createShareGroup() {
         boolean[] created = {false};
-        shareGroup.create(new TopicAdmin(client(), history()), swarm.load().replicas(), () -> created[0] = true);
-        await("the queue is created", BIRTH_NANOS, () -> created[0]);
-        IdempotentProducer producer = shareGroup.begin(PRODUCE_TIMEOUT_MS);
+        shareGroupWorkload.create(new TopicAdmin(client(), history()), swarm.load().replicas(), () -> created[0] = true);
+        await("the queue is created", SETUP_NANOS, () -> created[0]);
+        IdempotentProducer producer = shareGroupWorkload.begin(PRODUCE_TIMEOUT_MS);
         producers.add(producer);
         producer.begin();
-        operations.begin();
+        adminWorkload.begin();
     }
 
-    private LogReader readerOf(Address at) {
+    private LogReader readerOf(SimPartition at) {
         LogReader reader = new LogReader(client(), history(), at);
         readers.add(reader);
         reader.begin();
         return reader;
     }
 
-    private List<Address> addresses() {
-        List<Address> all = new ArrayList<>();
+    private List<SimPartition> addresses() {
+        List<SimPartition> all = new ArrayList<>();
         for (int i = 0; i < swarm.load().topics(); i++) {
             for (int p = 0; p < swarm.load().partitions(); p++) {
-                all.add(new Address("t" + i, p));
+                all.add(new SimPartition("t" + i, p));
             }
         }
         return all;
@@ -412,10 +412,10 @@ public final class Simulation implements World {
     /** Everybody reads all there is, one more time, from the beginning. */
     private void readAll() {
         readers.clear();
-        for (Address at : addresses()) {
+        for (SimPartition at : addresses()) {
             readerOf(at).finish();
         }
-        shareGroup.partitions().forEach(at -> readerOf(at).finish());
+        shareGroupWorkload.partitions().forEach(at -> readerOf(at).finish());
         await("everything is read", CONVERGE_NANOS, () -> readers.stream().allMatch(LogReader::isDone));
     }
 
@@ -428,13 +428,13 @@ public final class Simulation implements World {
                         "not within %d s: %s; %s".formatted(nanosMax / 1_000_000_000, what, state()),
                         null);
             }
-            advance(LOOK_NANOS);
+            advance(CHECK_INTERVAL_NANOS);
         }
         trace.note(what);
     }
 
-    private Map<Address, Long> ends() {
-        Map<Address, Long> ends = new HashMap<>();
+    private Map<SimPartition, Long> ends() {
+        Map<SimPartition, Long> ends = new HashMap<>();
         readers.forEach(reader -> ends.put(reader.at(), reader.position()));
         return ends;
     }
@@ -448,73 +448,73 @@ public final class Simulation implements World {
                         .append(" read to ")
                         .append(r.position())
                         .append("; "));
-        text.append(Convergence.missing(hosts))
-                .append(groups.missing(ends()))
-                .append(operations.missing())
-                .append(transactions.missing())
-                .append(shareGroup.missing(ends()))
-                .append(mixed.missing(hosts));
+        text.append(Convergence.describePending(hosts))
+                .append(consumerGroupWorkload.describePending(ends()))
+                .append(adminWorkload.describePending())
+                .append(transactions.describePending())
+                .append(shareGroupWorkload.describePending(ends()))
+                .append(mixed.describePending(hosts));
         return text.toString();
     }
 
     private void advance(long nanos) {
         long end = scheduler.nowNanos() + nanos;
         while (scheduler.nowNanos() < end && failure == null) {
-            scheduler.run(Math.min(LOOK_NANOS, end - scheduler.nowNanos()));
+            scheduler.run(Math.min(CHECK_INTERVAL_NANOS, end - scheduler.nowNanos()));
         }
         if (failure != null) {
             throw failure;
         }
     }
 
-    private void watch() {
-        scheduler.after(LOOK_NANOS, () -> {
-            checkers.forEach(checker -> checker.look(hosts));
-            story.look(hosts, trace);
+    private void scheduleChecks() {
+        scheduler.after(CHECK_INTERVAL_NANOS, () -> {
+            checkers.forEach(checker -> checker.poll(hosts));
+            partitionTracer.poll(hosts, trace);
             trace.mix(scheduler.executed());
-            watch();
+            scheduleChecks();
         });
     }
 
-    private History history() {
-        return new History() {
+    private ClientHistory history() {
+        return new ClientHistory() {
             @Override
-            public void acknowledged(Address at, Written first, int count, long offset) {
+            public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
                 trace.mix(offset);
                 trace.detail(() -> "%s: %s + %d acknowledged at %d".formatted(at, first, count, offset));
                 checkers.forEach(c -> c.acknowledged(at, first, count, offset));
             }
 
             @Override
-            public void read(Address at, long offset, Written record) {
+            public void read(SimPartition at, long offset, RecordId record) {
                 checkers.forEach(c -> c.read(at, offset, record));
             }
 
             @Override
-            public void surprised(String who, String what) {
-                checkers.forEach(c -> c.surprised(who, what));
+            public void unexpected(String client, String what) {
+                checkers.forEach(c -> c.unexpected(client, what));
             }
 
             @Override
-            public void grouped(GroupEvent event) {
+            public void onGroupEvent(GroupEvent event) {
                 trace.detail(event::toString);
-                checkers.forEach(c -> c.grouped(event));
+                checkers.forEach(c -> c.onGroupEvent(event));
             }
 
             @Override
-            public void queued(QueueEvent event) {
+            public void onShareEvent(ShareEvent event) {
                 trace.detail(event::toString);
-                shareGroup.count(event);
-                checkers.forEach(c -> c.queued(event));
+                shareGroupWorkload.count(event);
+                checkers.forEach(c -> c.onShareEvent(event));
             }
 
             @Override
-            public void told(String who, Address at, String what) {
-                trace.detail(() -> who + ", " + at + ": " + what);
+            public void trace(String client, SimPartition at, String what) {
+                trace.detail(() -> client + ", " + at + ": " + what);
             }
 
             @Override
-            public void readToEnd(Address at, long endOffset) {
+            public void readToEnd(SimPartition at, long endOffset) {
                 checkers.forEach(c -> c.readToEnd(at, endOffset));
             }
         };
@@ -537,12 +537,12 @@ public final class Simulation implements World {
     }
 
     @Override
-    public Bugs bugs() {
+    public BugHooks bugs() {
         return bugs;
     }
 
     @Override
-    public Streams streams() {
+    public StreamNetwork streams() {
         return streams;
     }
 
@@ -559,14 +559,14 @@ public final class Simulation implements World {
     }
 
     @Override
-    public void stepped(int host, RaftCore core, Input input, List<Output> outputs) {
-        chaos.stepped(host, core);
-        observe(checker -> checker.stepped(host, core, input, outputs));
+    public void onRaftStep(int host, RaftCore core, Input input, List<Output> outputs) {
+        faultInjector.onRaftStep(host, core);
+        observe(checker -> checker.onRaftStep(host, core, input, outputs));
     }
 
     @Override
-    public void answered(int host, ForwardRequest request, ForwardResponse answer) {
-        observe(checker -> checker.answered(host, request, answer));
+    public void onForwardResponse(int host, ForwardRequest request, ForwardResponse response) {
+        observe(checker -> checker.onForwardResponse(host, request, response));
     }
 
     @Override
@@ -574,9 +574,9 @@ public final class Simulation implements World {
         mixed.metadataApplied(host, image);
     }
 
-    private void observe(Consumer<ClusterChecker> seen) {
+    private void observe(Consumer<ClusterChecker> check) {
         try {
-            checkers.forEach(seen);
+            checkers.forEach(check);
         } catch (ClusterChecker.Violation violation) {
             // Not for the node to see, which would take it for a fault of its own.
             if (failure == null) {

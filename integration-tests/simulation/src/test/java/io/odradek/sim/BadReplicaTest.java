@@ -11,10 +11,10 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.sim.DamageCase.Target;
 import io.odradek.sim.ScriptedCluster.Shutdown;
 import io.odradek.sim.check.ClusterChecker;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.Drives;
-import io.odradek.sim.node.FileHarm;
+import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.ReplicaReport;
@@ -34,10 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One bad replica costs neither data nor availability: the cases of docs/guarantees.md, one by one. */
 final class BadReplicaTest {
-    private static final Address AT = new Address("t", 0);
+    private static final SimPartition AT = new SimPartition("t", 0);
 
     /** A planted bug: every replica reports itself as complete. */
-    private static final Bugs CLAIMS_TO_BE_COMPLETE = inReports(report -> report.setCondition(0));
+    private static final BugHooks CLAIMS_TO_BE_COMPLETE = changingReports(report -> report.setCondition(0));
 
     @ParameterizedTest
     @CsvSource({
@@ -50,21 +50,21 @@ final class BadReplicaTest {
         "MIDDLE_SEGMENT, DELETED, CLEAN_STOP",
         "OLDEST_TRANSACTION_INDEX, DELETED, CLEAN_STOP"
     })
-    void aDamagedLeaderLosesNothing(Target target, FileHarm harm, Shutdown shutdown) {
-        new DamageCase(target, harm, shutdown, true, 1).run(1, Bugs.NONE);
-        new DamageCase(target, harm, shutdown, true, 2).run(1, Bugs.NONE);
+    void aDamagedLeaderLosesNothing(Target target, FileFault harm, Shutdown shutdown) {
+        new DamageCase(target, harm, shutdown, true, 1).run(1, BugHooks.NONE);
+        new DamageCase(target, harm, shutdown, true, 2).run(1, BugHooks.NONE);
     }
 
     @Test
-    void aReplicaThatFalselyClaimsToBeCompleteIsFound() {
-        var damage = new DamageCase(Target.MIDDLE_SEGMENT, FileHarm.DELETED, Shutdown.KILL, true, 2);
+    void aReplicaThatFalselyClaimsToBeCompleteIsDetected() {
+        var damage = new DamageCase(Target.MIDDLE_SEGMENT, FileFault.DELETED, Shutdown.KILL, true, 2);
         assertThrows(ClusterChecker.Violation.class, () -> damage.run(1, CLAIMS_TO_BE_COMPLETE));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"OLDEST_SEGMENT", "MIDDLE_SEGMENT"})
     void aBrokerThatLostASegmentCopiesItBeforeItLeadsAgain(Target target) {
-        var cluster = filled(3, Map.of(), Bugs.NONE);
+        var cluster = filled(3, Map.of(), BugHooks.NONE);
         SimHost leader = cluster.replicas(AT).getFirst();
         leader.stop();
         cluster.await("it has stopped", 30_000, () -> !leader.isUp());
@@ -77,7 +77,7 @@ final class BadReplicaTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void twoNodesServeAfterAPowerCutThatTheThirdDoesNotSurvive(int dead) {
-        var cluster = filled(3, Map.of("min.insync.replicas", "1"), Bugs.NONE);
+        var cluster = filled(3, Map.of("min.insync.replicas", "1"), BugHooks.NONE);
         cluster.shutDown(Shutdown.POWER_CUT);
         cluster.hosts.stream().filter(host -> host != cluster.hosts.get(dead)).forEach(SimHost::start);
         cluster.produce(AT, 0);
@@ -86,7 +86,7 @@ final class BadReplicaTest {
 
     @Test
     void theIntactFollowerLeadsAfterTheLeaderReturnedWithAnOlderDisk() {
-        var cluster = filled(2, Map.of("min.insync.replicas", "1"), Bugs.NONE);
+        var cluster = filled(2, Map.of("min.insync.replicas", "1"), BugHooks.NONE);
         SimHost leader = cluster.replicas(AT).getFirst();
         SimHost follower = cluster.replicas(AT).getLast();
         Drives older = leader.drives().copy(cluster.random.split(), false);
@@ -109,7 +109,7 @@ final class BadReplicaTest {
 
     @Test
     void twoDamagedReplicasWaitForTheIntactOneHoweverLongItTakes() {
-        var cluster = filled(3, Map.of(), Bugs.NONE);
+        var cluster = filled(3, Map.of(), BugHooks.NONE);
         cluster.shutDown(Shutdown.POWER_CUT);
         delete(cluster, cluster.hosts.get(0), Target.JOURNAL);
         delete(cluster, cluster.hosts.get(1), Target.PARTITION_DIRECTORY);
@@ -126,12 +126,12 @@ final class BadReplicaTest {
     }
 
     @Test
-    void emptiedCheckpointsAreNotTakenForADowngrade() {
-        var cluster = filled(3, Map.of(), Bugs.NONE);
+    void emptiedCheckpointsAreNotMistakenForADowngrade() {
+        var cluster = filled(3, Map.of(), BugHooks.NONE);
         SimHost leader = cluster.replicas(AT).getFirst();
         cluster.shutDown(Shutdown.CLEAN_STOP);
         for (Target target : List.of(Target.WATERMARKS, Target.RECOVERY_POINTS)) {
-            FileHarm.EMPTIED.apply(leader, target.find(leader.disk(), AT).orElseThrow(), leader.disk(), cluster.random);
+            FileFault.EMPTIED.apply(leader, target.find(leader.disk(), AT).orElseThrow(), leader.disk(), cluster.random);
         }
         delete(cluster, leader, Target.OLDEST_SEGMENT);
         cluster.hosts.forEach(SimHost::start);
@@ -152,22 +152,22 @@ final class BadReplicaTest {
     }
 
     @Test
-    void aFollowerThatDoesNotObjectIsFound() {
-        var silent = inReports(report -> report.setCondition(0).setLeaderLacksCommitted(false));
+    void aFollowerThatDoesNotReportMissingRecordsIsDetected() {
+        var silent = changingReports(report -> report.setCondition(0).setLeaderLacksCommitted(false));
         var failure = assertThrows(IllegalStateException.class, () -> electAnEmptyLeader(silent));
         assertTrue(String.valueOf(failure.getMessage()).contains("every replica is in sync"), failure::toString);
     }
 
     @Test
-    void aFollowerThatTakesEveryElectionForUncleanIsFound() {
-        var truncatesAnything = new Bugs() {
+    void aFollowerThatTreatsEveryElectionAsUncleanIsDetected() {
+        var truncatesAnything = new BugHooks() {
             @Override
-            public Object told(int host, Object message) {
-                return CLAIMS_TO_BE_COMPLETE.told(host, message);
+            public Object onMessageToController(int host, Object message) {
+                return CLAIMS_TO_BE_COMPLETE.onMessageToController(host, message);
             }
 
             @Override
-            public Object instructed(int host, Object message) {
+            public Object onMessageFromController(int host, Object message) {
                 if (!(message instanceof MetadataUpdate update) || !update.hasSnapshot()) {
                     return message;
                 }
@@ -182,7 +182,7 @@ final class BadReplicaTest {
         assertEquals("AcknowledgedIsKept", found.property());
     }
 
-    private static void electAnEmptyLeader(Bugs bugs) {
+    private static void electAnEmptyLeader(BugHooks bugs) {
         var cluster = filled(2, Map.of(), bugs);
         cluster.run(6_000);
         SimHost empty = cluster.replicas(AT).getFirst();
@@ -208,7 +208,7 @@ final class BadReplicaTest {
                         "true",
                         "log.quarantine.retention.ms",
                         "60000"),
-                Bugs.NONE);
+                BugHooks.NONE);
         SimHost ahead = cluster.replicas(AT).getFirst();
         SimHost behind = cluster.replicas(AT).getLast();
         behind.kill();
@@ -238,8 +238,8 @@ final class BadReplicaTest {
         "OLDEST_SEGMENT, DELETED",
         "ACTIVE_SEGMENT, TRUNCATED"
     })
-    void theOnlyReplicaServesWhatIsLeft(Target target, FileHarm harm) {
-        var cluster = filled(1, Map.of(), Bugs.NONE);
+    void theOnlyReplicaServesWhatIsLeft(Target target, FileFault harm) {
+        var cluster = filled(1, Map.of(), BugHooks.NONE);
         SimHost only = cluster.replicas(AT).getFirst();
         cluster.shutDown(Shutdown.CLEAN_STOP);
         harm.apply(only, target.find(only.disk(), AT).orElseThrow(), only.disk(), cluster.random);
@@ -257,17 +257,17 @@ final class BadReplicaTest {
 
     @Test
     void aCoordinatorRecoversFromAFlippedBitInACompactedSegment() throws IOException {
-        var cluster = filled(3, Map.of("log.cleaner.backoff.ms", "1000", "log.scrub.interval.ms", "0"), Bugs.NONE);
-        cluster.createTopic(Transactions.TOPIC, Transactions.PARTITIONS, 3, Map.of());
-        var transactions = new Transactions(3, cluster.history, cluster::client);
+        var cluster = filled(3, Map.of("log.cleaner.backoff.ms", "1000", "log.scrub.interval.ms", "0"), BugHooks.NONE);
+        cluster.createTopic(TransactionWorkload.TOPIC, TransactionWorkload.PARTITIONS, 3, Map.of());
+        var transactions = new TransactionWorkload(3, cluster.history, cluster::client);
         transactions.begin();
         cluster.run(10_000);
         transactions.settle();
         cluster.await(
                 "every transaction is decided",
                 60_000,
-                () -> transactions.missing().isEmpty());
-        var offsets = new Address("__consumer_offsets", 0);
+                () -> transactions.describePending().isEmpty());
+        var offsets = new SimPartition("__consumer_offsets", 0);
         SimHost preferred = cluster.replicas(offsets).getFirst();
         assertTrue(
                 requireNonNull(preferred.broker()).replicas().replicas(0).all().stream()
@@ -288,7 +288,7 @@ final class BadReplicaTest {
         transactions.check();
     }
 
-    private static ScriptedCluster filled(int replicas, Map<String, String> settings, Bugs bugs) {
+    private static ScriptedCluster filled(int replicas, Map<String, String> settings, BugHooks bugs) {
         var all = new HashMap<>(settings);
         all.put("log.roll.ms", "900");
         var cluster = new ScriptedCluster(Long.getLong("odradek.firstSeed", 1), all, bugs);
@@ -298,7 +298,7 @@ final class BadReplicaTest {
     }
 
     private static void delete(ScriptedCluster cluster, SimHost host, Target target) {
-        FileHarm.DELETED.apply(host, target.find(host.disk(), AT).orElseThrow(), host.disk(), cluster.random);
+        FileFault.DELETED.apply(host, target.find(host.disk(), AT).orElseThrow(), host.disk(), cluster.random);
     }
 
     private static long logBytes(SimHost host, Path directory) throws IOException {
@@ -313,10 +313,10 @@ final class BadReplicaTest {
         return bytes;
     }
 
-    private static Bugs inReports(Consumer<ReplicaReport.Builder> change) {
-        return new Bugs() {
+    private static BugHooks changingReports(Consumer<ReplicaReport.Builder> change) {
+        return new BugHooks() {
             @Override
-            public Object told(int host, Object message) {
+            public Object onMessageToController(int host, Object message) {
                 if (!(message instanceof SessionRequest request) || !request.hasHeartbeat()) {
                     return message;
                 }

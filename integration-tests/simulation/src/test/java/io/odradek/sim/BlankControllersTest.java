@@ -3,10 +3,10 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.MetadataHistory;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.Drives;
-import io.odradek.sim.node.FileHarm;
+import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class BlankControllersTest {
-    private static final Address AT = new Address("t", 0);
+    private static final SimPartition AT = new SimPartition("t", 0);
     private static final Path HISTORY = Path.of("/data/logs/.metadata-history");
 
-    private final ScriptedCluster cluster = new ScriptedCluster(1, Map.of(), Bugs.NONE);
+    private final ScriptedCluster cluster = new ScriptedCluster(1, Map.of(), BugHooks.NONE);
 
     @BeforeEach
     void writeAndStop() {
@@ -36,7 +36,7 @@ final class BlankControllersTest {
         List<SimHost> blank = cluster.hosts.subList(0, 2);
         for (SimHost host : blank) {
             if (dataOfEarlierRelease) {
-                FileHarm.DELETED.apply(host, HISTORY, host.disk(), cluster.random);
+                FileFault.DELETED.apply(host, HISTORY, host.disk(), cluster.random);
             }
             host.drives().replace(List.of(Drives.METADATA), cluster.random);
             host.start();
@@ -63,7 +63,7 @@ final class BlankControllersTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DELETED", "FLIPPED_BIT"})
-    void aDamagedHistoryFileStopsNoBroker(FileHarm harm) {
+    void aDamagedHistoryFileStopsNoBroker(FileFault harm) {
         for (SimHost host : cluster.hosts) {
             assertTrue(host.disk().files().contains(HISTORY));
             harm.apply(host, HISTORY, host.disk(), cluster.random);

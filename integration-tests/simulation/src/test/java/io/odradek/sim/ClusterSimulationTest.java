@@ -18,9 +18,9 @@ final class ClusterSimulationTest {
     private static final long FROM = Long.getLong("sim.from", 1);
 
     @Test
-    void everyClusterKeepsItsPromises() throws InterruptedException {
+    void noSeedViolatesAProperty() throws InterruptedException {
         StringBuilder found = new StringBuilder();
-        Soak soak = new Soak(FROM, SEEDS, true, failure -> found.append(failure.getMessage()), _ -> {})
+        SoakRunner soak = new SoakRunner(FROM, SEEDS, true, failure -> found.append(failure.getMessage()), _ -> {})
                 .run(Runtime.getRuntime().availableProcessors());
         System.out.println(soak.report());
         if (soak.failed()) {
@@ -32,7 +32,7 @@ final class ClusterSimulationTest {
     }
 
     @Test
-    void oneSeedIsOneRun() {
+    void aSeedIsDeterministic() {
         for (long seed = FROM; seed < FROM + 3; seed++) {
             Simulation.Result first = new Simulation(seed).run();
             Simulation.Result second = new Simulation(seed).run();

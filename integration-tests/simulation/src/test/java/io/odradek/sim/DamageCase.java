@@ -2,10 +2,10 @@ package io.odradek.sim;
 
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WholeFile;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.Drives;
-import io.odradek.sim.node.FileHarm;
+import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  *
  * @param leader whether the leader is among the damaged replicas
  */
-record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdown, boolean leader, int replicas) {
+record DamageCase(Target target, FileFault harm, ScriptedCluster.Shutdown shutdown, boolean leader, int replicas) {
     static final Path LOG_DIR = Path.of("/data/logs");
-    private static final Address PLAIN = new Address("t", 0);
-    private static final Address TRANSACTED = new Address(Transactions.TOPIC, 0);
+    private static final SimPartition PLAIN = new SimPartition("t", 0);
+    private static final SimPartition TRANSACTED = new SimPartition(TransactionWorkload.TOPIC, 0);
 
     /** Which of the files with a suffix. */
-    enum Place {
+    enum Selector {
         FIRST,
         MIDDLE,
         LAST,
@@ -36,51 +36,51 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
     }
 
     enum Target {
-        PARTITION_DIRECTORY("", Place.FIRST),
-        OLDEST_SEGMENT(".log", Place.FIRST),
-        MIDDLE_SEGMENT(".log", Place.MIDDLE),
-        ACTIVE_SEGMENT(".log", Place.LAST),
-        OLDEST_INDEX(".index", Place.FIRST),
-        LAST_INDEX(".index", Place.LAST),
-        OLDEST_TIME_INDEX(".timeindex", Place.FIRST),
-        LAST_TIME_INDEX(".timeindex", Place.LAST),
-        OLDEST_TRANSACTION_INDEX(".txnindex", Place.FIRST),
-        LAST_TRANSACTION_INDEX(".txnindex", Place.LAST),
-        SNAPSHOT(".snapshot", Place.LAST),
-        CHECKSUMS(".checksums", Place.MIDDLE),
-        LOG_START(".log-start", Place.LAST),
-        JOURNAL_TICKET(".journal-ticket", Place.LAST),
-        EPOCHS("leader-epoch-checkpoint", Place.LAST),
-        TOPIC_ID("partition.metadata", Place.LAST),
-        JOURNAL(".journal", Place.LOG_DIRECTORY),
-        WATERMARKS("replication-offset-checkpoint", Place.LOG_DIRECTORY),
-        RECOVERY_POINTS("recovery-point-offset-checkpoint", Place.LOG_DIRECTORY),
-        LOG_STARTS("log-start-offset-checkpoint", Place.LOG_DIRECTORY),
-        CLEANER_OFFSETS("cleaner-offset-checkpoint", Place.LOG_DIRECTORY),
-        SERVED_OFFSET(".served-offset", Place.LOG_DIRECTORY),
-        CLEAN_SHUTDOWN(".kafka_cleanshutdown", Place.LOG_DIRECTORY),
-        METADATA_HISTORY(".metadata-history", Place.LOG_DIRECTORY),
-        OLDEST_METADATA_SEGMENT(".raftlog", Place.FIRST),
-        LAST_METADATA_SEGMENT(".raftlog", Place.LAST),
-        METADATA_SNAPSHOT("-\\d{10}", Place.LAST),
-        METADATA_SNAPSHOT_VOTERS(".voters", Place.LAST),
-        METADATA_LOG_END("log-end", Place.LAST),
-        VOTE("quorum-state", Place.LAST),
-        VOTER_DIRECTORY_ID("directory-id", Place.LAST);
+        PARTITION_DIRECTORY("", Selector.FIRST),
+        OLDEST_SEGMENT(".log", Selector.FIRST),
+        MIDDLE_SEGMENT(".log", Selector.MIDDLE),
+        ACTIVE_SEGMENT(".log", Selector.LAST),
+        OLDEST_INDEX(".index", Selector.FIRST),
+        LAST_INDEX(".index", Selector.LAST),
+        OLDEST_TIME_INDEX(".timeindex", Selector.FIRST),
+        LAST_TIME_INDEX(".timeindex", Selector.LAST),
+        OLDEST_TRANSACTION_INDEX(".txnindex", Selector.FIRST),
+        LAST_TRANSACTION_INDEX(".txnindex", Selector.LAST),
+        SNAPSHOT(".snapshot", Selector.LAST),
+        CHECKSUMS(".checksums", Selector.MIDDLE),
+        LOG_START(".log-start", Selector.LAST),
+        JOURNAL_TICKET(".journal-ticket", Selector.LAST),
+        EPOCHS("leader-epoch-checkpoint", Selector.LAST),
+        TOPIC_ID("partition.metadata", Selector.LAST),
+        JOURNAL(".journal", Selector.LOG_DIRECTORY),
+        WATERMARKS("replication-offset-checkpoint", Selector.LOG_DIRECTORY),
+        RECOVERY_POINTS("recovery-point-offset-checkpoint", Selector.LOG_DIRECTORY),
+        LOG_STARTS("log-start-offset-checkpoint", Selector.LOG_DIRECTORY),
+        CLEANER_OFFSETS("cleaner-offset-checkpoint", Selector.LOG_DIRECTORY),
+        SERVED_OFFSET(".served-offset", Selector.LOG_DIRECTORY),
+        CLEAN_SHUTDOWN(".kafka_cleanshutdown", Selector.LOG_DIRECTORY),
+        METADATA_HISTORY(".metadata-history", Selector.LOG_DIRECTORY),
+        OLDEST_METADATA_SEGMENT(".raftlog", Selector.FIRST),
+        LAST_METADATA_SEGMENT(".raftlog", Selector.LAST),
+        METADATA_SNAPSHOT("-\\d{10}", Selector.LAST),
+        METADATA_SNAPSHOT_VOTERS(".voters", Selector.LAST),
+        METADATA_LOG_END("log-end", Selector.LAST),
+        VOTE("quorum-state", Selector.LAST),
+        VOTER_DIRECTORY_ID("directory-id", Selector.LAST);
 
         private final String suffix;
-        private final Place place;
+        private final Selector selector;
 
-        Target(String suffix, Place place) {
+        Target(String suffix, Selector selector) {
             this.suffix = suffix;
-            this.place = place;
+            this.selector = selector;
         }
 
         boolean isOfController() {
             return compareTo(OLDEST_METADATA_SEGMENT) >= 0;
         }
 
-        Optional<Path> find(SimDisk disk, Address at) {
+        Optional<Path> find(SimDisk disk, SimPartition at) {
             Path directory = isOfController() ? Drives.METADATA : LOG_DIR.resolve(at.topic() + "-" + at.partition());
             if (this == PARTITION_DIRECTORY) {
                 return Optional.of(directory);
@@ -90,7 +90,7 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
                             file.startsWith(directory) && file.toString().matches(".*" + suffix.replace(".", "\\.")))
                     .sorted()
                     .toList();
-            return switch (place) {
+            return switch (selector) {
                 case LOG_DIRECTORY -> Optional.of(LOG_DIR.resolve(suffix));
                 case FIRST -> files.stream().findFirst();
                 case MIDDLE -> files.stream().skip(files.size() / 2).findFirst();
@@ -102,7 +102,7 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
     static List<DamageCase> all() {
         List<DamageCase> all = new ArrayList<>();
         for (Target target : Target.values()) {
-            for (FileHarm harm : FileHarm.values()) {
+            for (FileFault harm : FileFault.values()) {
                 for (ScriptedCluster.Shutdown shutdown : ScriptedCluster.Shutdown.values()) {
                     for (int replicas = 1; replicas <= 2; replicas++) {
                         all.add(new DamageCase(target, harm, shutdown, true, replicas));
@@ -114,7 +114,7 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
         return all;
     }
 
-    void run(long seed, Bugs bugs) {
+    void run(long seed, BugHooks bugs) {
         var cluster = new ScriptedCluster(
                 seed,
                 Map.of(
@@ -130,8 +130,8 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
                         "1024"),
                 bugs);
         cluster.createTopic(PLAIN.topic(), 1, 3, Map.of());
-        cluster.createTopic(TRANSACTED.topic(), Transactions.PARTITIONS, 3, Map.of());
-        var transactions = new Transactions(2, cluster.history, cluster::client);
+        cluster.createTopic(TRANSACTED.topic(), TransactionWorkload.PARTITIONS, 3, Map.of());
+        var transactions = new TransactionWorkload(2, cluster.history, cluster::client);
         transactions.begin();
         cluster.produce(PLAIN, 4_000);
 
@@ -146,7 +146,7 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
         cluster.await(
                 "every transaction is decided",
                 60_000,
-                () -> transactions.missing().isEmpty());
+                () -> transactions.describePending().isEmpty());
         cluster.produce(PLAIN, 1_500);
 
         boolean ofTransactions = target.suffix.equals(".txnindex");
@@ -173,14 +173,14 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
         // Until the scrubber has read every replica, and the preferred leaders are back.
         cluster.run(10_000);
         cluster.awaitInSync();
-        transactions.readAnew();
+        transactions.addReaders();
         transactions.auditGroups();
         cluster.verify(PLAIN);
         cluster.run(1_500);
         cluster.await(
                 "read_committed reaches the end",
                 30_000,
-                () -> transactions.missing().isEmpty());
+                () -> transactions.describePending().isEmpty());
         transactions.check();
     }
 
@@ -215,7 +215,7 @@ record DamageCase(Target target, FileHarm harm, ScriptedCluster.Shutdown shutdow
         }
     }
 
-    private List<SimHost> victims(ScriptedCluster cluster, Address at) {
+    private List<SimHost> victims(ScriptedCluster cluster, SimPartition at) {
         cluster.await(
                 "the preferred replica leads",
                 30_000,

@@ -5,23 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.odradek.controller.ControllerCore;
 import io.odradek.log.io.SimDisk;
 import io.odradek.sim.DamageCase.Target;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
-import io.odradek.sim.node.Bugs;
-import io.odradek.sim.node.FileHarm;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class DamagedMetadataLogTest {
-    private static final Address AT = new Address("t", 0);
+    private static final SimPartition AT = new SimPartition("t", 0);
 
     /** The topic exists on two controllers. If the damaged one voted by what it has left, the third would be elected without it. */
     @ParameterizedTest
     @EnumSource
-    void aDamagedControllerAndAStaleOneWaitForTheIntactOne(FileHarm harm) {
-        var cluster = new ScriptedCluster(1, Map.of(), Bugs.NONE);
+    void aDamagedControllerAndAStaleOneWaitForTheIntactOne(FileFault harm) {
+        var cluster = new ScriptedCluster(1, Map.of(), BugHooks.NONE);
         SimHost damaged = cluster.hosts.get(0);
         SimHost intact = cluster.hosts.get(1);
         SimHost stale = cluster.hosts.get(2);

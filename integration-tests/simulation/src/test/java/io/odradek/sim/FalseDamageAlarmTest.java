@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.sim.ScriptedCluster.Shutdown;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
-import io.odradek.sim.node.Bugs;
-import io.odradek.sim.node.FileHarm;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import java.io.IOException;
@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 
 /** An intact replica that reports damage keeps its partition offline once another disk is really lost. */
 final class FalseDamageAlarmTest {
-    private static final Address AT = new Address("t", 0);
+    private static final SimPartition AT = new SimPartition("t", 0);
     private static final Path LOG = DamageCase.LOG_DIR.resolve("t-0");
 
-    private final ScriptedCluster cluster = new ScriptedCluster(1, Map.of("log.roll.ms", "900"), Bugs.NONE);
+    private final ScriptedCluster cluster = new ScriptedCluster(1, Map.of("log.roll.ms", "900"), BugHooks.NONE);
     private final SimHost first = cluster.hosts.getFirst();
 
     @BeforeEach
@@ -47,7 +47,7 @@ final class FalseDamageAlarmTest {
                         .isPresent());
         cluster.shutDown(Shutdown.POWER_CUT);
         cluster.hosts.forEach(
-                host -> FileHarm.DELETED.apply(host, DamageCase.LOG_DIR.resolve("new-0"), host.disk(), cluster.random));
+                host -> FileFault.DELETED.apply(host, DamageCase.LOG_DIR.resolve("new-0"), host.disk(), cluster.random));
         startWithoutAlarm();
     }
 

@@ -2,7 +2,7 @@ package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.node.BugHooks;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ final class FileDamageTest {
 
     private static Stream<String> failure(int number, DamageCase damage) {
         try {
-            damage.run(SEED + number, Bugs.NONE);
+            damage.run(SEED + number, BugHooks.NONE);
             return Stream.empty();
         } catch (RuntimeException | AssertionError e) {
             return Stream.of("-Ddamage.case=%d %s: %s; cause: %s".formatted(number, damage, e, e.getCause()));

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.health.GrayFailureStatus;
 import io.odradek.broker.health.ReplicaHealth;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class GrayFailureTest {
-    private static final Address AT = new Address("t", 0);
+    private static final SimPartition AT = new SimPartition("t", 0);
 
-    private final ScriptedCluster cluster = new ScriptedCluster(1, Map.of(), Bugs.NONE);
+    private final ScriptedCluster cluster = new ScriptedCluster(1, Map.of(), BugHooks.NONE);
 
     private SimHost leaderOfNewTopic(int replicas) {
         cluster.createTopic("t", 1, replicas, Map.of());
@@ -49,36 +49,36 @@ final class GrayFailureTest {
     @ParameterizedTest
     @EnumSource(names = {"SLOW_DISK", "FULL_DISK", "UNREACHABLE_BY_FOLLOWERS"})
     void leadershipReturnsOnlyAfterTheFaultEvenIfTheControllerChanges(PermanentFault fault) {
-        SimHost sick = leaderOfNewTopic(3);
-        demote(sick, fault);
+        SimHost degraded = leaderOfNewTopic(3);
+        demote(degraded, fault);
         PartitionImage demoted = cluster.partition(AT);
-        assertFalse(demoted.isr().contains(sick.id()));
-        assertEquals(1, status(sick).againstReady().size());
-        assertEquals(List.of(), status(sick).againstLive());
+        assertFalse(demoted.isr().contains(degraded.id()));
+        assertEquals(1, status(degraded).readinessProblems().size());
+        assertEquals(List.of(), status(degraded).livenessProblems());
         assertEquals(
                 List.of(),
-                new ReplicaHealth(LatestMetadata.of(cluster.hosts).orElseThrow(), sick.id()).againstStop(_ -> 2));
+                new ReplicaHealth(LatestMetadata.of(cluster.hosts).orElseThrow(), degraded.id()).stopProblems(_ -> 2));
 
         SimHost active = activeController();
         Objects.requireNonNull(active.controller()).raft().transferLeadership(() -> {});
         cluster.run(60_000);
         assertEquals(demoted, cluster.partition(AT));
 
-        sick.delayIo(0);
-        sick.disk().capacity(Long.MAX_VALUE);
+        degraded.delayIo(0);
+        degraded.disk().capacity(Long.MAX_VALUE);
         cluster.world.streams().heal();
-        cluster.await("it leads again", 20_000, () -> cluster.partition(AT).leader() == sick.id());
+        cluster.await("it leads again", 20_000, () -> cluster.partition(AT).leader() == degraded.id());
         cluster.verify(AT);
     }
 
     @Test
     void anActiveControllerWithAHungDiskHandsOverAndIsNotLive() {
         leaderOfNewTopic(3);
-        SimHost sick = activeController();
-        demote(sick, PermanentFault.HUNG_DISK);
+        SimHost degraded = activeController();
+        demote(degraded, PermanentFault.HUNG_DISK);
         cluster.run(30_000);
-        assertTrue(activeController().id() != sick.id());
-        assertEquals(1, status(sick).againstLive().size());
+        assertTrue(activeController().id() != degraded.id());
+        assertEquals(1, status(degraded).livenessProblems().size());
     }
 
     @Test
@@ -114,15 +114,15 @@ final class GrayFailureTest {
 
     @Test
     void aSlowReplicaRejoinsWhenAnotherDies() {
-        SimHost sick = leaderOfNewTopic(3);
-        demote(sick, PermanentFault.SLOW_DISK);
+        SimHost degraded = leaderOfNewTopic(3);
+        demote(degraded, PermanentFault.SLOW_DISK);
         cluster.hosts.stream()
-                .filter(host -> host.id() != sick.id()
+                .filter(host -> host.id() != degraded.id()
                         && host.id() != activeController().id())
                 .findFirst()
                 .orElseThrow()
                 .kill();
         cluster.run(30_000);
-        assertTrue(cluster.partition(AT).isr().contains(sick.id()), cluster.partition(AT)::toString);
+        assertTrue(cluster.partition(AT).isr().contains(degraded.id()), cluster.partition(AT)::toString);
     }
 }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.sim.node.Bugs;
-import io.odradek.sim.plant.LivenessPlant;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.plant.PlantedLivenessBug;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class LivenessSimulationTest {
     @Test
     void theMajorityServesUnderEveryPermanentFault() throws InterruptedException {
-        Outages found = Outages.under(
-                0, PermanentFault.values().length, 2, seed -> new LivenessSimulation(seed, Bugs.NONE).run());
+        OutageReport found = OutageReport.run(
+                0, PermanentFault.values().length, 2, seed -> new LivenessSimulation(seed, BugHooks.NONE).run());
         assertEquals(List.of(), found.failures());
     }
 
     @ParameterizedTest
     @CsvSource({"FSYNC_IN_SECONDS, 5", "UNREACHABLE_NOT_REPORTED, 7"})
-    void aPlantedBugIsFound(LivenessPlant plant, long seed) {
+    void aPlantedBugIsFound(PlantedLivenessBug plant, long seed) {
         var failure = assertThrows(ClusterFailure.class, new LivenessSimulation(seed, plant)::run);
         assertTrue(failure.toString().contains("writes still waited"), failure::toString);
     }

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 final class OutageSimulationTest {
     @Test
-    void nobodyWaitsLongForOneLostNode() throws InterruptedException {
-        Outages found = Outages.under(1, 8, Runtime.getRuntime().availableProcessors());
+    void losingOneNodeDoesNotStallProducers() throws InterruptedException {
+        OutageReport found = OutageReport.run(1, 8, Runtime.getRuntime().availableProcessors());
         System.out.println(found);
         assertEquals(List.of(), found.failures());
     }

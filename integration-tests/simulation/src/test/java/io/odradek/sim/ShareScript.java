@@ -7,7 +7,7 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.sim.client.SimClient;
-import io.odradek.sim.node.Bugs;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
@@ -70,7 +70,7 @@ final class ShareScript {
     private static final long START_MS = 1_750_000_000_000L;
 
     final ScriptedCluster cluster =
-            new ScriptedCluster(1, Map.of("share.coordinator.state.topic.num.partitions", "1"), Bugs.NONE);
+            new ScriptedCluster(1, Map.of("share.coordinator.state.topic.num.partitions", "1"), BugHooks.NONE);
     private final SimClient admin = cluster.client();
 
     ShareScript() {

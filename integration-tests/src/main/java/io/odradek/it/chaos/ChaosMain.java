@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
         })
 public final class ChaosMain implements Callable<Integer> {
     @Mixin
-    private Options options = new Options();
+    private ChaosOptions options = new ChaosOptions();
 
     private ChaosMain() {}
 
@@ -30,14 +30,14 @@ public final class ChaosMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        String wrong = options.wrong();
-        if (!wrong.isEmpty()) {
-            System.err.println(wrong);
+        String error = options.validationError();
+        if (!error.isEmpty()) {
+            System.err.println(error);
             return CommandLine.ExitCode.USAGE;
         }
         try {
             if (options.outages) {
-                return new Outages(options.dist, options.losses, options.times, ChaosRun.HOME).run() ? 0 : 1;
+                return new OutageBenchmark(options.dist, options.losses, options.times, ChaosRun.HOME).run() ? 0 : 1;
             }
             return new ChaosRun(options).run().exitStatus();
         } catch (CannotRunException e) {

@@ -1,15 +1,15 @@
 package io.odradek.it.chaos;
 
-import io.odradek.it.chaos.fault.Kind;
+import io.odradek.it.chaos.fault.FaultKind;
 import io.odradek.it.chaos.fault.Nemesis;
-import io.odradek.it.chaos.fault.Plan;
-import io.odradek.it.chaos.fault.Watcher;
+import io.odradek.it.chaos.fault.FaultPlan;
+import io.odradek.it.chaos.fault.HealthPoller;
 import io.odradek.it.chaos.ground.CannotRunException;
-import io.odradek.it.chaos.ground.DockerGround;
-import io.odradek.it.chaos.ground.Ground;
-import io.odradek.it.chaos.ground.Machine;
-import io.odradek.it.chaos.ground.ProcessGround;
-import io.odradek.it.chaos.work.MixedSizes;
+import io.odradek.it.chaos.ground.DockerEnvironment;
+import io.odradek.it.chaos.ground.ChaosEnvironment;
+import io.odradek.it.chaos.ground.ChaosNode;
+import io.odradek.it.chaos.ground.ProcessEnvironment;
+import io.odradek.it.chaos.work.MixedSizeProducers;
 import io.odradek.it.chaos.work.Workload;
 import io.odradek.it.cluster.BlockedLoops;
 import io.odradek.it.cluster.ClusterSpec;
@@ -39,78 +39,78 @@ final class ChaosRun {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     /** Before the first fault and after the last. */
-    private static final long CALM_S = 3;
+    private static final long QUIET_PERIOD_S = 3;
 
     /** More than any run has time for. */
     private static final int ROUNDS_PER_MINUTE = 60;
 
-    private static final Duration WHOLE = Duration.ofSeconds(90);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(90);
 
     /** For the clients to end, once the cluster is whole; and if it does not get whole. */
-    private static final Duration END = Duration.ofMinutes(8);
+    private static final Duration FINISH_TIMEOUT = Duration.ofMinutes(8);
 
-    private static final Duration BROKEN_END = Duration.ofMinutes(1);
+    private static final Duration UNHEALTHY_FINISH_TIMEOUT = Duration.ofMinutes(1);
 
     /** With less than this a disk counts as full: a node that fails on it may give some back. */
     private static final long FULL_BYTES = 200_000_000;
 
     /** Starts what is to be broken; keeps its files in {@code folder}. */
-    interface Grounds {
-        Ground open(Options options, Path folder);
+    interface EnvironmentFactory {
+        ChaosEnvironment open(ChaosOptions options, Path directory);
     }
 
-    private final Options options;
-    private final Path folder;
-    private final Grounds grounds;
+    private final ChaosOptions options;
+    private final Path directory;
+    private final EnvironmentFactory environmentFactory;
 
-    ChaosRun(Options options) {
-        this(options, HOME, ChaosRun::ground);
+    ChaosRun(ChaosOptions options) {
+        this(options, HOME, ChaosRun::createEnvironment);
     }
 
-    ChaosRun(Options options, Path home, Grounds grounds) {
+    ChaosRun(ChaosOptions options, Path home, EnvironmentFactory environmentFactory) {
         this.options = options;
-        this.folder = home.resolve(String.valueOf(options.seed));
-        this.grounds = grounds;
+        this.directory = home.resolve(String.valueOf(options.seed));
+        this.environmentFactory = environmentFactory;
     }
 
-    Outcome run() throws IOException, InterruptedException, ExecutionException {
-        say("seed " + options.seed);
-        System.setProperty("it.work", folder.toString());
-        Path report = folder.resolve("report.md");
-        Outcome outcome;
-        long opening = System.nanoTime();
-        try (Ground ground = grounds.open(options, folder)) {
-            long startNanos = System.nanoTime() - opening;
-            say(ground.description());
-            ground.lacking().forEach(l -> say("*** WITHOUT: " + l + " ***"));
-            Files.createDirectories(folder);
-            outcome = chaos(ground, startNanos);
-            if (!outcome.good()) {
-                ground.preserve();
+    ChaosResult run() throws IOException, InterruptedException, ExecutionException {
+        log("seed " + options.seed);
+        System.setProperty("it.work", directory.toString());
+        Path report = directory.resolve("report.md");
+        ChaosResult result;
+        long openStartNanos = System.nanoTime();
+        try (ChaosEnvironment environment = environmentFactory.open(options, directory)) {
+            long startNanos = System.nanoTime() - openStartNanos;
+            log(environment.description());
+            environment.limitations().forEach(l -> log("*** WITHOUT: " + l + " ***"));
+            Files.createDirectories(directory);
+            result = chaos(environment, startNanos);
+            if (!result.passed()) {
+                environment.preserve();
             }
         }
-        System.out.print("\n" + Report.summary(outcome));
-        if (!outcome.deaths().isEmpty()) {
-            outcome.logs().forEach(log -> NodeLog.errors(Path.of(log)).forEach(System.out::println));
+        System.out.print("\n" + ChaosReport.summary(result));
+        if (!result.crashes().isEmpty()) {
+            result.logs().forEach(log -> NodeLog.errors(Path.of(log)).forEach(System.out::println));
         }
         try {
-            Files.writeString(report, Report.of(outcome));
+            Files.writeString(report, ChaosReport.of(result));
             System.out.println("report: " + report);
         } catch (IOException e) {
             System.out.println("no report: " + e.getMessage());
         }
         System.out.println("again: " + command());
-        return outcome;
+        return result;
     }
 
-    private static Ground ground(Options options, Path folder) {
+    private static ChaosEnvironment createEnvironment(ChaosOptions options, Path directory) {
         return options.docker
-                ? new DockerGround(NODES, options.image, options.config, folder)
-                : new ProcessGround(
-                        spec(options), new Distribution(options.dist), folder.resolve("disks"), !options.keepUnsynced);
+                ? new DockerEnvironment(NODES, options.image, options.config, directory)
+                : new ProcessEnvironment(
+                        spec(options), new Distribution(options.dist), directory.resolve("disks"), !options.keepUnsynced);
     }
 
-    private static ClusterSpec spec(Options options) {
+    private static ClusterSpec spec(ChaosOptions options) {
         // Two: work is to change threads where a small machine's default is one.
         ClusterSpec spec = ClusterSpec.combined("cluster", NODES).with("num.network.threads", "2");
         // Little memory: what producers have under way in a fault is more than it holds.
@@ -127,70 +127,70 @@ final class ChaosRun {
         return spec;
     }
 
-    private Outcome chaos(Ground ground, long startNanos) throws IOException, ExecutionException, InterruptedException {
-        Set<Kind> kinds = Kind.possible(options.kinds(), ground.means());
+    private ChaosResult chaos(ChaosEnvironment environment, long startNanos) throws IOException, ExecutionException, InterruptedException {
+        Set<FaultKind> kinds = FaultKind.possible(options.kinds(), environment.capabilities());
         if (kinds.isEmpty()) {
             throw new CannotRunException(
                     "None of the faults " + options.faults + " can be done here; links and disks need root.");
         }
         long start = System.nanoTime();
         var unfinished = new ArrayList<String>();
-        try (Workload workload = Workload.start(ground, options.seed);
-                var watcher = new Watcher(ground, List.of(Workload.TOPIC));
-                var nemesis = new Nemesis(ground, watcher, Workload.partitions(), ChaosRun::say)) {
-            if (!watcher.awaitWhole(WHOLE)) {
+        try (Workload workload = Workload.start(environment, options.seed);
+                var poller = new HealthPoller(environment, List.of(Workload.TOPIC));
+                var nemesis = new Nemesis(environment, poller, Workload.partitions(), ChaosRun::log)) {
+            if (!poller.awaitHealthy(RECOVERY_TIMEOUT)) {
                 unfinished.add("the cluster was not whole at the beginning");
             }
-            TimeUnit.SECONDS.sleep(CALM_S);
+            TimeUnit.SECONDS.sleep(QUIET_PERIOD_S);
             long begin = System.nanoTime();
             int rounds = (int) Math.ceil(options.minutes * ROUNDS_PER_MINUTE);
             boolean healed = nemesis.run(
                     options.liveness
-                            ? Plan.lasting(options.seed, kinds, rounds, Liveness.HOLD_MS)
-                            : Plan.draw(options.seed, kinds, rounds),
+                            ? FaultPlan.longRunning(options.seed, kinds, rounds, LivenessChecker.HOLD_MS)
+                            : FaultPlan.draw(options.seed, kinds, rounds),
                     Duration.ofMillis((long) (options.minutes * 60_000)),
-                    WHOLE);
-            TimeUnit.SECONDS.sleep(CALM_S);
-            unfinished.addAll(new Silences(workload.mixedSizes(), MixedSizes.TOPIC)
-                    .standStills(nemesis.faults(), startNanos, begin, System.nanoTime()));
-            say("all is mended");
-            boolean whole = healed && watcher.awaitWhole(WHOLE);
-            if (!whole) {
+                    RECOVERY_TIMEOUT);
+            TimeUnit.SECONDS.sleep(QUIET_PERIOD_S);
+            unfinished.addAll(new AckGaps(workload.mixedSizes(), MixedSizeProducers.TOPIC)
+                    .stalls(nemesis.faults(), startNanos, begin, System.nanoTime()));
+            log("all is mended");
+            boolean healthy = healed && poller.awaitHealthy(RECOVERY_TIMEOUT);
+            if (!healthy) {
                 unfinished.add("not every replica in sync within %d s of the last fault: %s"
-                        .formatted(WHOLE.toSeconds(), watcher.lacks()));
+                        .formatted(RECOVERY_TIMEOUT.toSeconds(), poller.problems()));
             }
-            long free = Files.getFileStore(folder).getUsableSpace();
-            if (!whole && free < FULL_BYTES) {
-                unfinished.add("the disk of %s is full: %d MB are free".formatted(folder, free / 1_000_000));
+            long free = Files.getFileStore(directory).getUsableSpace();
+            if (!healthy && free < FULL_BYTES) {
+                unfinished.add("the disk of %s is full: %d MB are free".formatted(directory, free / 1_000_000));
             }
-            workload.finish(whole ? END : BROKEN_END);
-            nemesis.countTheDead();
-            unfinished.addAll(workload.recorder().troubles());
-            say("checking the history");
+            workload.finish(healthy ? FINISH_TIMEOUT : UNHEALTHY_FINISH_TIMEOUT);
+            nemesis.recordCrashedNodes();
+            unfinished.addAll(workload.recorder().failures());
+            log("checking the history");
             History history = workload.recorder().history();
             if (options.liveness) {
                 unfinished.addAll(
-                        Liveness.violations(nemesis.faults(), new Silences(history.writers(), Workload.TOPIC)));
+                        LivenessChecker.violations(nemesis.faults(), new AckGaps(history.writers(), Workload.TOPIC)));
             }
-            return new Outcome(
+            return new ChaosResult(
                     options.seed,
                     command(),
-                    ground.description(),
-                    ground.lacking(),
-                    ground.machines().stream().map(Machine::log).toList(),
+                    environment.description(),
+                    environment.limitations(),
+                    environment.nodes().stream().map(ChaosNode::log).toList(),
                     start,
                     System.nanoTime(),
                     nemesis.faults(),
-                    nemesis.deaths(),
-                    nemesis.deathsOfFullDisks(),
-                    ground.machines().stream()
+                    nemesis.crashes(),
+                    nemesis.diskFullCrashes(),
+                    environment.nodes().stream()
                             .flatMap(m -> BlockedLoops.in(Path.of(m.log())).stream())
                             .toList(),
                     history,
                     workload.topicsCreated(),
                     HistoryChecker.check(history),
                     unfinished,
-                    watcher);
+                    poller);
         }
     }
 
@@ -214,7 +214,7 @@ final class ChaosRun {
         return command.toString();
     }
 
-    static void say(String what) {
+    static void log(String what) {
         System.out.println(LocalTime.now(ZoneId.systemDefault()).format(CLOCK) + " " + what);
     }
 }

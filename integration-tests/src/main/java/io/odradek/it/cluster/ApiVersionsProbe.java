@@ -22,11 +22,11 @@ public final class ApiVersionsProbe {
     private ApiVersionsProbe() {}
 
     /** True once the node answers without an error; false while it does not listen or closes. */
-    public static boolean answers(int port) {
-        return answers(InetAddress.getLoopbackAddress().getHostAddress(), port);
+    public static boolean responds(int port) {
+        return responds(InetAddress.getLoopbackAddress().getHostAddress(), port);
     }
 
-    public static boolean answers(String host, int port) {
+    public static boolean responds(String host, int port) {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
             socket.setSoTimeout(TIMEOUT_MS);
@@ -41,10 +41,10 @@ public final class ApiVersionsProbe {
     }
 
     /** Asks every two milliseconds until the node answers; returns the time of the answer. */
-    public static long firstAnswerNanos(int port, Duration deadline) {
+    public static long firstResponseNanos(int port, Duration deadline) {
         long end = System.nanoTime() + deadline.toNanos();
         while (System.nanoTime() < end) {
-            if (answers(port)) {
+            if (responds(port)) {
                 return System.nanoTime();
             }
             LockSupport.parkNanos(2_000_000);

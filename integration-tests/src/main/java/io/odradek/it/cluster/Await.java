@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Waiting for a condition, with a deadline and a name for what did not come. */
 public final class Await {
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private Await() {}
 
@@ -43,7 +43,7 @@ public final class Await {
 
     private static void pause() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -45,9 +45,9 @@ public final class BlockedLoops {
             while (end < lines.size() && lines.get(end).startsWith("\tat ")) {
                 end++;
             }
-            String whole = String.join("\n", lines.subList(i, end));
-            if (BLOCKING.matcher(whole).find()) {
-                found.add(whole);
+            String entry = String.join("\n", lines.subList(i, end));
+            if (BLOCKING.matcher(entry).find()) {
+                found.add(entry);
             }
         }
         return found;

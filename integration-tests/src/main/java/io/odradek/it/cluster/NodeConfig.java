@@ -51,40 +51,40 @@ public record NodeConfig(
     }
 
     /** Chooses ports for every node of a cluster and writes their server.properties. */
-    static List<NodeConfig> layOut(ClusterSpec spec, Path dir) {
+    static List<NodeConfig> createAll(ClusterSpec spec, Path dir) {
         boolean combined = spec.controllers() == 0;
-        record Seat(int id, int kafkaPort, int controllerPort) {}
-        var seats = new ArrayList<Seat>();
+        record NodePorts(int id, int kafkaPort, int controllerPort) {}
+        var allPorts = new ArrayList<NodePorts>();
         for (int i = 1; i <= spec.controllers(); i++) {
-            seats.add(new Seat(100 + i, 0, Ports.free()));
+            allPorts.add(new NodePorts(100 + i, 0, Ports.free()));
         }
         for (int i = 1; i <= spec.brokers(); i++) {
-            seats.add(new Seat(i, Ports.free(), combined ? Ports.free() : 0));
+            allPorts.add(new NodePorts(i, Ports.free(), combined ? Ports.free() : 0));
         }
         boolean dynamic = spec.quorum() == ClusterSpec.Quorum.INITIAL || spec.quorum() == ClusterSpec.Quorum.STANDALONE;
-        var controllers = seats.stream()
+        var controllers = allPorts.stream()
                 .filter(s -> s.controllerPort != 0)
                 .map(s -> (dynamic ? "" : s.id + "@") + host(spec, dir, s.id) + ":" + s.controllerPort)
                 .toList();
         var nodes = new ArrayList<NodeConfig>();
-        for (Seat seat : seats) {
-            Path home = home(dir, seat.id);
-            Site site = spec.sites().of(seat.id, home);
-            var p = properties(seat.id, site, seat.kafkaPort, seat.controllerPort);
+        for (NodePorts ports : allPorts) {
+            Path home = home(dir, ports.id);
+            Site site = spec.sites().of(ports.id, home);
+            var p = properties(ports.id, site, ports.kafkaPort, ports.controllerPort);
             p.put(
                     dynamic ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters",
                     spec.quorum() == ClusterSpec.Quorum.STANDALONE
                             ? controllers.getFirst()
                             : String.join(",", controllers));
-            String id = Integer.toString(seat.id);
+            String id = Integer.toString(ports.id);
             spec.config()
                     .forEach((key, value) -> p.put(
                             key,
                             value.replace("{node}", id)
-                                    .replace("{port}", Integer.toString(seat.kafkaPort))
-                                    .replace("{controller}", Integer.toString(seat.controllerPort))
+                                    .replace("{port}", Integer.toString(ports.kafkaPort))
+                                    .replace("{controller}", Integer.toString(ports.controllerPort))
                                     .replace("{dir}", home.toString())));
-            var node = new NodeConfig(seat.id, home, site, seat.kafkaPort, seat.controllerPort, p);
+            var node = new NodeConfig(ports.id, home, site, ports.kafkaPort, ports.controllerPort, p);
             node.write();
             nodes.add(node);
         }

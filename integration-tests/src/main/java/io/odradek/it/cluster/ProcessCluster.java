@@ -107,8 +107,8 @@ public final class ProcessCluster implements AutoCloseable {
         Path home = dir.resolve(spec.name());
         deleteTree(home);
         // Many tests write timestamps of long ago, and read them back for minutes.
-        ClusterSpec patient = dist.isOdradek() ? spec.withDefault("log.initial.task.delay.ms", "300000") : spec;
-        var cluster = new ProcessCluster(patient, dist, NodeConfig.layOut(patient, home));
+        ClusterSpec withDefaults = dist.isOdradek() ? spec.withDefault("log.initial.task.delay.ms", "300000") : spec;
+        var cluster = new ProcessCluster(withDefaults, dist, NodeConfig.createAll(withDefaults, home));
         open.add(cluster);
         return cluster;
     }
@@ -167,7 +167,7 @@ public final class ProcessCluster implements AutoCloseable {
         for (NodeProcess node : brokers().stream().filter(NodeProcess::started).toList()) {
             Await.until("node " + node.id() + " answers ApiVersions", START_DEADLINE, () -> {
                 checkAlive(node);
-                return ApiVersionsProbe.answers(
+                return ApiVersionsProbe.responds(
                         node.config().site().host(), node.config().kafkaPort());
             });
         }
@@ -260,11 +260,11 @@ public final class ProcessCluster implements AutoCloseable {
         if (!blocked.isEmpty()) {
             throw new AssertionError("event loops were blocked:\n" + String.join("\n", blocked));
         }
-        List<String> lost = nodes.stream()
-                .flatMap(n -> LostBuffers.in(n.logFile()).stream())
+        List<String> leaks = nodes.stream()
+                .flatMap(n -> BufferLeaks.in(n.logFile()).stream())
                 .toList();
-        if (!lost.isEmpty()) {
-            throw new AssertionError("buffers were lost:\n" + String.join("\n", lost));
+        if (!leaks.isEmpty()) {
+            throw new AssertionError("buffers were lost:\n" + String.join("\n", leaks));
         }
     }
 

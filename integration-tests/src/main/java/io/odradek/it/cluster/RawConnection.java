@@ -49,12 +49,12 @@ public final class RawConnection implements AutoCloseable {
         request.write(writer, cache, version);
         socket.getOutputStream().write(buffer.array());
 
-        byte[] answer = new byte[in.readInt()];
-        in.readFully(answer);
-        var reader = new ByteBufferAccessor(ByteBuffer.wrap(answer));
-        var answered = new ResponseHeaderData(reader, key.responseHeaderVersion(version));
-        if (answered.correlationId() != correlation) {
-            throw new AssertionError("asked " + correlation + ", answered " + answered.correlationId());
+        byte[] responseBytes = new byte[in.readInt()];
+        in.readFully(responseBytes);
+        var reader = new ByteBufferAccessor(ByteBuffer.wrap(responseBytes));
+        var responseHeader = new ResponseHeaderData(reader, key.responseHeaderVersion(version));
+        if (responseHeader.correlationId() != correlation) {
+            throw new AssertionError("asked " + correlation + ", answered " + responseHeader.correlationId());
         }
         response.read(reader, version);
         if (reader.remaining() > 0) {

@@ -34,22 +34,22 @@ public final class Reaper {
     private Reaper() {}
 
     public static void watch(long pid) {
-        tell("watch " + pid);
+        send("watch " + pid);
     }
 
     public static void forget(long pid) {
-        tell("forget " + pid);
+        send("forget " + pid);
     }
 
     /**
      * Runs {@code command}, one line of bash, when this JVM ends and the watched processes are
      * killed; it must do no harm where all is in order.
      */
-    public static void atLast(String command) {
-        tell("last " + command);
+    public static void runAtExit(String command) {
+        send("last " + command);
     }
 
-    private static synchronized void tell(String line) {
+    private static synchronized void send(String line) {
         try {
             if (pipe == null) {
                 pipe = new ProcessBuilder("bash", "-c", SCRIPT)

@@ -283,7 +283,7 @@ final class AcceptedDifferences {
                                 "ListGroups.groups: present / absent",
                                 ".*errorCode: (NONE|UNKNOWN_MEMBER_ID) / (GROUP_ID_NOT_FOUND|ILLEGAL_GENERATION)",
                                 ".*Share.*: GROUP_ID_NOT_FOUND / NONE")
-                        .when(DifferenceContext::followsRefusedJoin)
+                        .when(DifferenceContext::followsRejectedJoin)
                         .diverging(),
                 rule(
                                 "Member changes its assignor",

@@ -45,8 +45,8 @@ final class Comparison {
     }
 
     private void run(List<Step> steps, Session apache, Session odradek) {
-        var apacheClients = new Clients(apache);
-        var odradekClients = new Clients(odradek);
+        var apacheClients = new SequenceClients(apache);
+        var odradekClients = new SequenceClients(odradek);
         while (!diverged && done.size() < steps.size()) {
             done = steps.subList(0, done.size() + 1);
             Optional<String> apacheFailure = apacheClients.run(done.getLast(), done.size() == steps.size());
@@ -68,7 +68,7 @@ final class Comparison {
                 if (same < expected.size()) {
                     history.add(expected.get(same));
                 }
-                judge(
+                classify(
                         List.of(new Difference(
                                 done.getLast().operation().name(),
                                 apacheFailure.orElse(next(expected, same)),
@@ -86,10 +86,10 @@ final class Comparison {
 
     private void compare(Exchange apache, Exchange odradek) {
         history.add(apache);
-        judge(Difference.between(apache.api().name, apache.response(), odradek.response()), odradek.response());
+        classify(Difference.between(apache.api().name, apache.response(), odradek.response()), odradek.response());
     }
 
-    private void judge(List<Difference> differences, Struct odradek) {
+    private void classify(List<Difference> differences, Struct odradek) {
         List<Difference> unexpected = new ArrayList<>();
         for (Difference difference : differences) {
             var rule = AcceptedDifferences.find(new DifferenceContext(difference, history));

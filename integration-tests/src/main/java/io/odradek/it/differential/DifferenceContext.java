@@ -94,7 +94,7 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
     }
 
     /** Whether a classic join was refused, and no member has joined since. */
-    boolean followsRefusedJoin() {
+    boolean followsRejectedJoin() {
         return earlier(ApiKeys.JOIN_GROUP, ApiKeys.CONSUMER_GROUP_HEARTBEAT)
                 .takeWhile(it -> !it.succeeded())
                 .anyMatch(it -> it.response().hasError(Errors.INCONSISTENT_GROUP_PROTOCOL));

@@ -59,7 +59,7 @@ public final class DifferentialMain implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         System.out.printf("Comparing %d sequences from seed %d%n", sequences, firstSeed);
-        var report = new Report();
+        var report = new DifferentialReport();
         try (var servers =
                 new Servers(new Distribution(Path.of("benchmarks/apache-kafka")), new Distribution(distribution))) {
             inParallel(

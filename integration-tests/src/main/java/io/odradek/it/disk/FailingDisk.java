@@ -25,14 +25,14 @@ public final class FailingDisk implements Disk {
     private final Disk real = new NioDisk();
 
     /** What makes {@code directory} fail while it is there. */
-    public static Path mark(Path directory) {
+    public static Path markerFile(Path directory) {
         return directory.resolveSibling(directory.getFileName() + SUFFIX);
     }
 
     private static void check(Path path) throws IOException {
         @Nullable Path at = path;
         for (int i = 0; i < DEPTH && at != null && at.getFileName() != null; i++) {
-            if (Files.exists(mark(at))) {
+            if (Files.exists(markerFile(at))) {
                 throw new IOException(path + ": Input/output error");
             }
             at = at.getParent();
@@ -42,7 +42,7 @@ public final class FailingDisk implements Disk {
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
         check(path);
-        return new Failing(path, real.open(path, mode));
+        return new FailingFile(path, real.open(path, mode));
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class FailingDisk implements Disk {
     }
 
     /** A file that was opened in good times. */
-    private record Failing(Path path, DiskFile real) implements DiskFile {
+    private record FailingFile(Path path, DiskFile real) implements DiskFile {
         @Override
         public int read(ByteBuffer dst, long position) throws IOException {
             check(path);

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * A broken promise.
  *
- * @param what in words, without the records
+ * @param description in words, without the records
  * @param records the offending ones
  */
-public record Anomaly(Kind kind, Partition partition, String what, List<Sighting> records) {
+public record Anomaly(Kind kind, Partition partition, String description, List<Observation> records) {
     /** The promises. */
     public enum Kind {
         LOST_WRITE("lost write"),

@@ -17,12 +17,12 @@ import java.util.TreeSet;
  *     to it was answered or given up
  */
 public record History(
-        List<Writer> writers,
+        List<WriterHistory> writers,
         List<Transaction> transactions,
-        List<Reader> readers,
-        List<Group> groups,
+        List<ReaderHistory> readers,
+        List<GroupHistory> groups,
         Map<Partition, ReaderEvent.Poll> last,
-        List<Copy> copies) {
+        List<PartitionCopy> copies) {
     public History {
         writers = List.copyOf(writers);
         transactions = decided(transactions, writers, last);
@@ -33,19 +33,19 @@ public record History(
     }
 
     private static List<Transaction> decided(
-            List<Transaction> transactions, List<Writer> writers, Map<Partition, ReaderEvent.Poll> last) {
-        var there = new HashSet<Integer>();
+            List<Transaction> transactions, List<WriterHistory> writers, Map<Partition, ReaderEvent.Poll> last) {
+        var present = new HashSet<Integer>();
         for (ReaderEvent.Poll poll : last.values()) {
             for (long value : poll.values()) {
                 if (isWritten(writers, value)) {
-                    there.add(writers.get(Value.writer(value)).transaction(Value.sequence(value)));
+                    present.add(writers.get(RecordId.writer(value)).transaction(RecordId.sequence(value)));
                 }
             }
         }
         return transactions.stream()
                 .map(t -> t.outcome() == Outcome.UNKNOWN
                         ? new Transaction(
-                                t.id(), there.contains(t.id()) ? Outcome.COMMITTED : Outcome.ABORTED, t.commitNanos())
+                                t.id(), present.contains(t.id()) ? Outcome.COMMITTED : Outcome.ABORTED, t.commitNanos())
                         : t)
                 .toList();
     }
@@ -62,13 +62,13 @@ public record History(
         return isWritten(writers, value);
     }
 
-    private static boolean isWritten(List<Writer> writers, long value) {
+    private static boolean isWritten(List<WriterHistory> writers, long value) {
         return value >= 0
-                && Value.writer(value) < writers.size()
-                && Value.sequence(value) < writers.get(Value.writer(value)).count();
+                && RecordId.writer(value) < writers.size()
+                && RecordId.sequence(value) < writers.get(RecordId.writer(value)).count();
     }
 
-    public Writer writer(long value) {
-        return writers.get(Value.writer(value));
+    public WriterHistory writer(long value) {
+        return writers.get(RecordId.writer(value));
     }
 }

@@ -15,5 +15,5 @@ public sealed interface ReaderEvent {
     record Poll(long atNanos, Partition partition, long[] offsets, long[] values) implements ReaderEvent {}
 
     /** The reader may go on anywhere: the partition was assigned, taken away or sought in. */
-    record Moved(long atNanos, Partition partition, String why) implements ReaderEvent {}
+    record PositionReset(long atNanos, Partition partition, String reason) implements ReaderEvent {}
 }

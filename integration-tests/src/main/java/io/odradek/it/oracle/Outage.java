@@ -13,29 +13,29 @@ import java.util.stream.IntStream;
  * @param followed partitions it only followed
  * @param lostNanos when the node was lost
  * @param backNanos when it was started again
- * @param wholeNanos when every replica was in sync again
+ * @param inSyncNanos when every replica was in sync again
  */
 public record Outage(
-        String what, Set<Integer> led, Set<Integer> followed, long lostNanos, long backNanos, long wholeNanos) {
+        String what, Set<Integer> led, Set<Integer> followed, long lostNanos, long backNanos, long inSyncNanos) {
     public Outage {
         led = new TreeSet<>(led);
         followed = new TreeSet<>(followed);
     }
 
     /** Longest silence on any partition of the set, from the loss until the node's return. */
-    public long lossGapMs(List<Answers> answers, Set<Integer> partitions) {
-        return gapMs(answers, partitions, lostNanos, backNanos);
+    public long lossGapMs(List<ProduceResults> results, Set<Integer> partitions) {
+        return gapMs(results, partitions, lostNanos, backNanos);
     }
 
     /** Longest silence while the node came back. */
-    public long returnGapMs(List<Answers> answers, Set<Integer> partitions) {
-        return gapMs(answers, partitions, backNanos, wholeNanos);
+    public long returnGapMs(List<ProduceResults> results, Set<Integer> partitions) {
+        return gapMs(results, partitions, backNanos, inSyncNanos);
     }
 
-    private static long gapMs(List<Answers> answers, Set<Integer> partitions, long from, long to) {
-        return IntStream.range(0, answers.size())
+    private static long gapMs(List<ProduceResults> results, Set<Integer> partitions, long from, long to) {
+        return IntStream.range(0, results.size())
                         .filter(partitions::contains)
-                        .mapToLong(p -> answers.get(p).longestGapNanos(from, to))
+                        .mapToLong(p -> results.get(p).longestGapNanos(from, to))
                         .max()
                         .orElse(0)
                 / 1_000_000;

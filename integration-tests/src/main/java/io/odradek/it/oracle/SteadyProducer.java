@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class SteadyProducer implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> producer;
     private final String topic;
-    private final List<Answers> answers;
-    private final long pauseNanos;
+    private final List<ProduceResults> results;
+    private final long intervalNanos;
     private final int valueSize;
     private final Thread sender;
     private final AtomicLong acknowledged = new AtomicLong();
@@ -40,8 +40,8 @@ public final class SteadyProducer implements AutoCloseable {
         all.putIfAbsent("acks", "all");
         this.producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
         this.topic = topic;
-        this.answers = Stream.generate(Answers::new).limit(partitions).toList();
-        this.pauseNanos = Duration.ofSeconds(1).toNanos() / roundsPerSecond;
+        this.results = Stream.generate(ProduceResults::new).limit(partitions).toList();
+        this.intervalNanos = Duration.ofSeconds(1).toNanos() / roundsPerSecond;
         this.valueSize = valueSize;
         this.sender = Thread.ofPlatform().name("steady-producer").start(this::send);
     }
@@ -50,10 +50,10 @@ public final class SteadyProducer implements AutoCloseable {
         try {
             long due = System.nanoTime();
             for (int number = 0; !stopping; number++) {
-                for (int partition = 0; partition < answers.size(); partition++) {
+                for (int partition = 0; partition < results.size(); partition++) {
                     send(partition, number);
                 }
-                due += pauseNanos;
+                due += intervalNanos;
                 LockSupport.parkNanos(due - System.nanoTime());
             }
         } catch (RuntimeException e) {
@@ -62,15 +62,15 @@ public final class SteadyProducer implements AutoCloseable {
     }
 
     private void send(int partition, int number) {
-        Answers mine = answers.get(partition);
+        ProduceResults partitionResults = results.get(partition);
         byte[] value = NumberedRecord.encode(partition, number, valueSize);
-        mine.sent(number);
+        partitionResults.sent(number);
         var _ = producer.send(new ProducerRecord<>(topic, partition, null, value), (metadata, error) -> {
             if (error == null) {
-                mine.acknowledged(number, metadata.offset(), System.nanoTime());
+                partitionResults.acknowledged(number, metadata.offset(), System.nanoTime());
                 acknowledged.incrementAndGet();
             } else if (!(error instanceof RetriableException)) {
-                mine.refused(number);
+                partitionResults.rejected(number);
             }
             // A retriable error is a given-up retry: the record's fate is unknown.
         });
@@ -82,13 +82,13 @@ public final class SteadyProducer implements AutoCloseable {
     }
 
     /** Stops sending, waits for every answer, and hands them out, one entry per partition. */
-    public List<Answers> finish() {
+    public List<ProduceResults> finish() {
         close();
         RuntimeException failed = failure;
         if (failed != null) {
             throw new AssertionError("the producer failed: " + failed, failed);
         }
-        return answers;
+        return results;
     }
 
     @Override

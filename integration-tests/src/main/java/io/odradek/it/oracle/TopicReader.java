@@ -37,13 +37,13 @@ public final class TopicReader {
             Map<TopicPartition, Long> ends = consumer.endOffsets(tps);
             var read = new ArrayList<List<ConsumerRecord<byte[], byte[]>>>();
             tps.forEach(tp -> read.add(new ArrayList<>()));
-            long lastNews = System.nanoTime();
+            long lastProgress = System.nanoTime();
             while (!tps.stream().allMatch(tp -> consumer.position(tp) >= Objects.requireNonNull(ends.get(tp)))) {
                 var batch = consumer.poll(Duration.ofMillis(200));
                 batch.forEach(r -> read.get(r.partition()).add(r));
                 if (!batch.isEmpty()) {
-                    lastNews = System.nanoTime();
-                } else if (System.nanoTime() - lastNews > STALL.toNanos()) {
+                    lastProgress = System.nanoTime();
+                } else if (System.nanoTime() - lastProgress > STALL.toNanos()) {
                     throw new AssertionError("reading " + topic + " stalled before " + ends);
                 }
             }

@@ -26,7 +26,7 @@ public final class Workers implements AutoCloseable {
      * @param confirmed whether the broker has confirmed what the worker said of it
      */
     public record Delivery(
-            int worker, long offset, int count, String value, long atMs, AcknowledgeType said, boolean confirmed) {}
+            int worker, long offset, int count, String value, long atMs, AcknowledgeType acknowledgement, boolean confirmed) {}
 
     /** What a worker does with a record. */
     public interface Work {
@@ -55,17 +55,17 @@ public final class Workers implements AutoCloseable {
             while (!closed) {
                 ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(500));
                 long atMs = System.currentTimeMillis();
-                Map<ConsumerRecord<String, String>, AcknowledgeType> said = new LinkedHashMap<>();
+                Map<ConsumerRecord<String, String>, AcknowledgeType> acknowledgements = new LinkedHashMap<>();
                 for (ConsumerRecord<String, String> record : records) {
                     AcknowledgeType type = work.on(record);
                     consumer.acknowledge(record, type);
-                    said.put(record, type);
+                    acknowledgements.put(record, type);
                 }
-                if (!said.isEmpty()) {
+                if (!acknowledgements.isEmpty()) {
                     var outcomes = consumer.commitSync();
                     boolean confirmed =
                             !outcomes.isEmpty() && outcomes.values().stream().allMatch(Optional::isEmpty);
-                    said.forEach((record, type) -> deliveries.add(new Delivery(
+                    acknowledgements.forEach((record, type) -> deliveries.add(new Delivery(
                             worker,
                             record.offset(),
                             record.deliveryCount().orElseThrow(),
@@ -73,7 +73,7 @@ public final class Workers implements AutoCloseable {
                             atMs,
                             type,
                             confirmed)));
-                    count.add(said.size());
+                    count.add(acknowledgements.size());
                 }
             }
         } catch (InterruptedException | RuntimeException e) {

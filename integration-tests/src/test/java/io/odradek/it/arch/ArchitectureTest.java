@@ -18,7 +18,7 @@ final class ArchitectureTest {
     private static final String SAMPLE = "io.odradek.it.arch.sample";
 
     /** A rule, and the sample's elements it must find fault with. */
-    private record Check(String name, Function<House, ArchRule> rule, List<String> mustAccuse) {}
+    private record Check(String name, Function<ArchitectureRules, ArchRule> rule, List<String> expectedViolations) {}
 
     private static final List<String> IMPURITIES = List.of(
             "Impure.clock",
@@ -32,7 +32,7 @@ final class ArchitectureTest {
     private static final List<Check> CHECKS = checks();
 
     @TestFactory
-    Stream<DynamicTest> theHouseKeepsEveryRule() {
+    Stream<DynamicTest> productionCodeSatisfiesEveryRule() {
         JavaClasses production = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .withImportOption(location -> !location.contains("/odradek/it/"))
@@ -40,64 +40,64 @@ final class ArchitectureTest {
         return CHECKS.stream()
                 .map(check -> DynamicTest.dynamicTest(
                         check.name,
-                        () -> check.rule.apply(new House("io.odradek")).check(production)));
+                        () -> check.rule.apply(new ArchitectureRules("io.odradek")).check(production)));
     }
 
     @TestFactory
-    Stream<DynamicTest> everyRuleBites() {
+    Stream<DynamicTest> everyRuleDetectsItsSampleViolation() {
         JavaClasses sample = new ClassFileImporter().importPackages(SAMPLE);
         return CHECKS.stream()
-                .filter(check -> !check.mustAccuse.isEmpty())
+                .filter(check -> !check.expectedViolations.isEmpty())
                 .map(check -> DynamicTest.dynamicTest(check.name, () -> {
-                    var result = check.rule.apply(new House(SAMPLE)).evaluate(sample);
+                    var result = check.rule.apply(new ArchitectureRules(SAMPLE)).evaluate(sample);
                     String report = result.getFailureReport().toString();
-                    check.mustAccuse.forEach(
+                    check.expectedViolations.forEach(
                             name -> assertTrue(report.contains(name), () -> name + " not in " + report));
                 }));
     }
 
     private static List<Check> checks() {
         var checks = new ArrayList<Check>();
-        arrow(checks, "log", "log.batch.KnowsRaft");
-        arrow(checks, "wire", "wire.codec.KnowsDisk");
-        arrow(checks, "raft", "raft.runtime.KnowsWire");
-        arrow(checks, "controller", "controller.server.KnowsBroker");
-        arrow(checks, "broker", "broker.api.KnowsRaft");
-        arrow(checks, "tools", "tools.KnowsController");
+        addDependencyCheck(checks, "log", "log.batch.KnowsRaft");
+        addDependencyCheck(checks, "wire", "wire.codec.KnowsDisk");
+        addDependencyCheck(checks, "raft", "raft.runtime.KnowsWire");
+        addDependencyCheck(checks, "controller", "controller.server.KnowsBroker");
+        addDependencyCheck(checks, "broker", "broker.api.KnowsRaft");
+        addDependencyCheck(checks, "tools", "tools.KnowsController");
         checks.add(new Check(
                 "broker knows only the controller's image",
-                House::brokerKnowsOnlyTheImage,
+                ArchitectureRules::brokerUsesOnlyTheImage,
                 List.of("broker.api.KnowsControllerState")));
-        for (String area : House.PURE) {
+        for (String area : ArchitectureRules.PURE) {
             checks.add(new Check(
                     area + " is pure",
-                    house -> house.pure(area),
+                    rules -> rules.pure(area),
                     // One rule for all areas: biting once is proof enough.
                     area.equals("raft.core") ? IMPURITIES : List.of()));
         }
         checks.add(new Check(
                 "threads start in shells",
-                House::threadsStartInShells,
+                ArchitectureRules::threadsStartInShells,
                 List.of("StartsThreads.platform", "StartsThreads.virtual", "StartsThreads.pool")));
         checks.add(new Check(
                 "files open in log.io",
-                House::filesOpenInLogIo,
+                ArchitectureRules::filesOpenInLogIo,
                 List.of("OpensFiles.channel", "OpensFiles.read", "OpensFiles.stream")));
         checks.add(new Check(
-                "no cycles between packages", House::noCycles, List.of("broker.quota.Quota", "broker.http.Page")));
+                "no cycles between packages", ArchitectureRules::noCycles, List.of("broker.quota.Quota", "broker.http.Page")));
         checks.add(new Check(
                 "no cycles inside broker.replica",
-                house -> house.noCyclesInside("broker.replica"),
+                rules -> rules.noCyclesInside("broker.replica"),
                 List.of("broker.replica.Leader", "broker.replica.Follower")));
         checks.add(new Check(
                 "at most 60 classes in a package of the broker",
-                house -> house.atMost(house.root().equals(SAMPLE) ? 1 : 60, "broker"),
+                rules -> rules.maxClassesPerPackage(rules.root().equals(SAMPLE) ? 1 : 60, "broker"),
                 List.of("broker.api has 3")));
         return List.copyOf(checks);
     }
 
-    private static void arrow(List<Check> checks, String module, String crooked) {
+    private static void addDependencyCheck(List<Check> checks, String module, String violator) {
         checks.add(new Check(
-                module + " knows only " + House.ARROWS.get(module), house -> house.arrows(module), List.of(crooked)));
+                module + " knows only " + ArchitectureRules.ALLOWED_DEPENDENCIES.get(module), rules -> rules.moduleDependencies(module), List.of(violator)));
     }
 }

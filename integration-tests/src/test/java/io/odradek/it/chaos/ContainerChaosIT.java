@@ -15,18 +15,18 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 final class ContainerChaosIT {
     private static final Path HOME = Path.of("target/chaos").toAbsolutePath();
     private static final double MINUTES = Double.parseDouble(System.getProperty("chaos.minutes", "0"));
-    private static final int LATE = 3;
+    private static final int EXIT_UNFINISHED = 3;
 
     @Test
-    void brokenContainersBreakNoPromise() throws Exception {
+    void containersUnderFaultsViolateNoGuarantee() throws Exception {
         TestImage.require();
         int status = run();
         // A slow machine may need longer than a run waits for the end: that alone is tried again.
-        assertEquals(0, status == LATE ? run() : status, "the report above says why");
+        assertEquals(0, status == EXIT_UNFINISHED ? run() : status, "the report above says why");
     }
 
     private static int run() throws Exception {
-        var options = new Options();
+        var options = new ChaosOptions();
         options.minutes = MINUTES;
         options.docker = true;
         options.image = TestImage.NAME;
@@ -34,7 +34,7 @@ final class ContainerChaosIT {
         return new ChaosRun(
                         options,
                         HOME,
-                        (chosen, folder) -> new TestcontainersGround(ChaosRun.NODES, chosen.image, folder))
+                        (chosen, directory) -> new TestcontainersEnvironment(ChaosRun.NODES, chosen.image, directory))
                 .run()
                 .exitStatus();
     }

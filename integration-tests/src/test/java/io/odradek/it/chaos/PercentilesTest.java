@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Percentiles by nearest rank. */
 final class PercentilesTest {
     @Test
-    void areMeasurements() {
+    void percentilesAreActualMeasurements() {
         var hundred = LongStream.rangeClosed(1, 100).boxed().toList();
         assertEquals(new Percentiles(100, 50, 99, 100), Percentiles.of(hundred));
         assertEquals(new Percentiles(1, 7, 7, 7), Percentiles.of(List.of(7L)));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.odradek.controller.image.config.BrokerKeys;
 import io.odradek.controller.image.config.ClientMetricsKeys;
 import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.IgnoredKeys;
 import io.odradek.controller.image.config.RefusedKeys;
 import io.odradek.controller.image.config.ResourceKey;
@@ -48,7 +48,7 @@ final class ConfigDefinitionsIT {
         Set<String> unmarked =
                 new TreeSet<>(without(BrokerKeys.all().keySet(), apache.node().keySet()));
         unmarked.addAll(without(TopicKeys.all().keySet(), apache.topic().keySet()));
-        unmarked.addAll(without(GroupOwnKeys.all().keySet(), apache.group().keySet()));
+        unmarked.addAll(without(PerGroupKeys.all().keySet(), apache.group().keySet()));
         unmarked.removeIf(controller::isOwnSetting);
         // Apache Kafka's authorizer reads the first two, and its earlier releases had the third.
         unmarked.removeAll(
@@ -57,7 +57,7 @@ final class ConfigDefinitionsIT {
     }
 
     @Test
-    void everyNodeKeyIsDeclaredRefusedOrIgnoredWithAReason() throws Exception {
+    void everyNodeKeyIsDeclaredRejectedOrIgnoredWithAReason() throws Exception {
         Set<String> undeclared = new TreeSet<>(apache.node().keySet());
         undeclared.removeAll(BrokerKeys.all().keySet());
         assertEquals(Set.of(), without(RefusedKeys.all().keySet(), undeclared), "remove these from RefusedKeys");
@@ -83,7 +83,7 @@ final class ConfigDefinitionsIT {
             }
         });
         compareResource(TopicKeys.all(), apache.topic());
-        compareResource(GroupOwnKeys.all(), apache.group());
+        compareResource(PerGroupKeys.all(), apache.group());
         compareResource(ClientMetricsKeys.all(), apache.clientMetrics());
 
         Set<String> documented = documented();

@@ -28,7 +28,7 @@ record KeyComparison(ConfigKey<?> ours, ConfigDef.ConfigKey apache) {
         }
         @Nullable
         String theirs = apache.hasDefault() ? ConfigDef.convertToString(apache.defaultValue, apache.type) : null;
-        if (ours.is(ConfigKey.Trait.DEFAULT_BY_COMPUTER)
+        if (ours.is(ConfigKey.Trait.MACHINE_DEPENDENT_DEFAULT)
                 || !Objects.equals(normal(ours.defaultText()), normal(theirs))) {
             found.put("default", ours.defaultText() + ", Apache " + theirs);
         }
@@ -42,7 +42,7 @@ record KeyComparison(ConfigKey<?> ours, ConfigDef.ConfigKey apache) {
     }
 
     private @Nullable String normal(@Nullable String text) {
-        return text == null || ours.problem(text).isPresent() ? text : ours.normal(text);
+        return text == null || ours.problem(text).isPresent() ? text : ours.normalize(text);
     }
 
     private Set<String> probes() {

@@ -79,7 +79,7 @@ final class SecurityKeysIT {
     }
 
     @Test
-    void everySecurityKeyIsEnforcedOrRefused() throws Exception {
+    void everySecurityKeyIsEnforcedOrRejected() throws Exception {
         List<String> unclassified = new ArrayList<>();
         for (String name : securityKeys()) {
             @Nullable ConfigKey<?> declared = BrokerKeys.all().get(name);
@@ -106,8 +106,8 @@ final class SecurityKeysIT {
                         if (!SecurityKeyRules.isUnreadJaas(name)) {
                             warnings.addAll(found);
                         }
-                    } catch (ConfigException refusal) {
-                        assertTrue(String.valueOf(refusal.getMessage()).contains(name), refusal::getMessage);
+                    } catch (ConfigException error) {
+                        assertTrue(String.valueOf(error.getMessage()).contains(name), error::getMessage);
                     }
                 }
             }
@@ -128,7 +128,7 @@ final class SecurityKeysIT {
     }
 
     @Test
-    void aRefusedKeyStopsTheStartUnlessItHasTheDefault() throws Exception {
+    void unsupportedKeyStopsTheStartUnlessItHasTheDefault() throws Exception {
         Map<String, ConfigDef.ConfigKey> definitions = apache.node();
         RefusedKeys.all().forEach((base, refused) -> {
             ConfigDef.ConfigKey theirs = Objects.requireNonNull(definitions.get(base));
@@ -138,7 +138,7 @@ final class SecurityKeysIT {
                 assertEquals(
                         List.of(),
                         BrokerConfig.of(Map.of(name, refused.apacheDefault())).warnings());
-                String message = refusal(name, "s3cret");
+                String message = rejectionMessage(name, "s3cret");
                 assertTrue(message.contains(name) && message.contains(refused.reason()), message);
                 assertFalse(message.contains("s3cret"), message);
             }
@@ -160,8 +160,8 @@ final class SecurityKeysIT {
         "sasl.server.callback.handler.class, com.example.Handler, listener.name.LISTENER.MECHANISM",
         "listener.name.client.sasl.server.callback.handler.class, com.example.Handler, listener.name.LISTENER.MECHANISM",
     })
-    void aValueOrPrefixThatCannotBeEnforcedIsRefusedWithTheFix(String name, String value, String fix) {
-        String message = refusal(name, value);
+    void valueOrPrefixThatCannotBeEnforcedIsRejectedWithTheFix(String name, String value, String fix) {
+        String message = rejectionMessage(name, value);
         assertTrue(message.contains(name) && message.contains(fix), message);
     }
 
@@ -172,7 +172,7 @@ final class SecurityKeysIT {
         }
     }
 
-    private static String refusal(String name, String value) {
+    private static String rejectionMessage(String name, String value) {
         return String.valueOf(assertThrows(ConfigException.class, () -> BrokerConfig.of(Map.of(name, value)))
                 .getMessage());
     }

@@ -26,7 +26,7 @@ final class Chromium implements AutoCloseable {
 
     private final Playwright playwright;
     private final Browser browser;
-    private final List<String> faults = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     /** Skips the test where there is none. */
     Chromium() {
@@ -65,10 +65,10 @@ final class Chromium implements AutoCloseable {
     Page signedIn(String url, String user, String password) {
         Page page = browser.newPage(new Browser.NewPageOptions().setTimezoneId("Europe/Prague"));
         page.setDefaultTimeout(DEADLINE_MS);
-        page.onPageError(faults::add);
+        page.onPageError(errors::add);
         page.onConsoleMessage(message -> {
             if (message.type().equals("error") && !message.text().startsWith("Failed to load resource")) {
-                faults.add(message.text());
+                errors.add(message.text());
             }
         });
         page.navigate(url);
@@ -80,16 +80,16 @@ final class Chromium implements AutoCloseable {
     }
 
     /** The open dialog, or else the page. */
-    private static Locator front(Page page) {
+    private static Locator activeScope(Page page) {
         return page.locator("dialog[open], body:not(:has(dialog[open]))");
     }
 
     static Locator field(Page page, String label) {
-        return front(page).getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
+        return activeScope(page).getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
     }
 
     static void press(Page page, String button) {
-        front(page)
+        activeScope(page)
                 .getByRole(
                         AriaRole.BUTTON,
                         new Locator.GetByRoleOptions().setName(button).setExact(true))
@@ -99,6 +99,6 @@ final class Chromium implements AutoCloseable {
     @Override
     public void close() {
         playwright.close();
-        assertEquals(List.of(), faults);
+        assertEquals(List.of(), errors);
     }
 }

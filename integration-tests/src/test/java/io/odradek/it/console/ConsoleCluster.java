@@ -71,11 +71,11 @@ record ConsoleCluster(ProcessCluster nodes, String url, String sasl) implements 
         return new ConsoleCluster(nodes, "http://" + console + "/", sasl.getFirst());
     }
 
-    Caller admin() throws Exception {
-        var caller = new Caller(url);
-        var answer = caller.signIn(ADMIN, PASSWORD);
-        assertEquals(200, answer.statusCode(), answer.body());
-        return caller;
+    ConsoleHttpClient admin() throws Exception {
+        var client = new ConsoleHttpClient(url);
+        var response = client.signIn(ADMIN, PASSWORD);
+        assertEquals(200, response.statusCode(), response.body());
+        return client;
     }
 
     KafkaProducer<String, String> producer(Map<String, ?> settings) {

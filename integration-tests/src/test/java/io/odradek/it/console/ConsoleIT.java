@@ -38,7 +38,7 @@ final class ConsoleIT {
     private static final long NOON_MS = 1_700_049_600_000L;
 
     private static ConsoleCluster cluster;
-    private static Caller admin;
+    private static ConsoleHttpClient admin;
 
     @BeforeAll
     static void start() throws Exception {
@@ -83,9 +83,9 @@ final class ConsoleIT {
             editConfig(page);
             resetGroup(page);
             addAndRemoveAcl(page);
-            for (String place : List.of("gb zone-1", "gr watermark", "go Properties", "gu SCRAM", "gq Quotas")) {
-                page.keyboard().type(place.split(" ")[0]);
-                assertThat(page.locator("main:has(.card)")).containsText(place.split(" ")[1]);
+            for (String shortcut : List.of("gb zone-1", "gr watermark", "go Properties", "gu SCRAM", "gq Quotas")) {
+                page.keyboard().type(shortcut.split(" ")[0]);
+                assertThat(page.locator("main:has(.card)")).containsText(shortcut.split(" ")[1]);
             }
             press(page, "Sign out");
             assertThat(field(page, "Password")).isVisible();
@@ -176,7 +176,7 @@ final class ConsoleIT {
     }
 
     @Test
-    void messagesAreFoundByOffsetTimeAndContentAndNoTopicComesOfLooking() throws Exception {
+    void messagesAreFoundByOffsetTimeAndContentAndNoTopicIsAutoCreated() throws Exception {
         create("log");
         fill("log", 1, 100);
         assertEquals(
@@ -201,7 +201,7 @@ final class ConsoleIT {
     }
 
     @Test
-    void whatIsTooLargeIsNamedAndTheNodeGoesOn() throws Exception {
+    void oversizedBatchesAreReportedAndTheNodeKeepsRunning() throws Exception {
         create("large");
         for (String codec : List.of("none", "gzip")) {
             try (var producer = cluster.producer(Map.of("compression.type", codec, "max.request.size", 20_000_000))) {
@@ -229,9 +229,9 @@ final class ConsoleIT {
         assertEquals(List.of("6"), admin.column("lag", "GET groups", "q", "busy"));
         try (var member = cluster.member("busy", "work")) {
             await("records", () -> !member.poll(Duration.ofMillis(100)).isEmpty());
-            String answer = admin.ask("POST group/reset", "group", "busy", "plan", "work:0:0")
+            String response = admin.send("POST group/reset", "group", "busy", "plan", "work:0:0")
                     .body();
-            assertTrue(answer.contains("stop its consumers first"), answer);
+            assertTrue(response.contains("stop its consumers first"), response);
         }
     }
 
@@ -303,14 +303,14 @@ final class ConsoleIT {
     }
 
     @Test
-    void aUserHasHerOwnRightsAndAStrangerNone() throws Exception {
+    void aclsApplyPerUserAndUnauthenticatedRequestsAreRejected() throws Exception {
         String password = " \"; \\ ${x} ž";
         create("hers");
         create("his");
         fill("hers", 1, 1);
         setPassword("grete", password, false);
         allowReading(false);
-        var grete = new Caller(cluster.url());
+        var grete = new ConsoleHttpClient(cluster.url());
         assertEquals(401, grete.status("GET topics"));
         assertTrue(grete.signIn("grete", password)
                 .headers()
@@ -334,7 +334,7 @@ final class ConsoleIT {
 
     /** A console in this process, for the sake of its clock. */
     @Test
-    void aSessionEndsWithItsPasswordAndGuessingIsSlowedDown() throws Exception {
+    void sessionEndsWithItsPasswordAndFailedLoginsAreRateLimited() throws Exception {
         var nowMs = new AtomicLong();
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (var console = new WebConsole(
@@ -343,7 +343,7 @@ final class ConsoleIT {
                 nowMs::get)) {
             server.createContext("/", console);
             server.start();
-            var gregor = new Caller("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+            var gregor = new ConsoleHttpClient("http://127.0.0.1:" + server.getAddress().getPort() + "/");
             setPassword("gregor", "right", false);
             for (int i = 0; i < 5; i++) {
                 assertEquals(401, gregor.signIn("gregor", "wrong").statusCode());

@@ -41,20 +41,20 @@ final class ConsoleTourIT {
     void everyPageIsShownAndFitsAPhone() throws Exception {
         try (var chromium = new Chromium();
                 var cluster = ConsoleCluster.start("console-tour", 3, System.getProperty("console.heap", "256m"));
-                var _ = new Shop(cluster, Integer.getInteger("console.topics"))) {
+                var _ = new DemoWorkload(cluster, Integer.getInteger("console.topics"))) {
             Await.until(
                     "traffic",
                     Duration.ofMinutes(3),
                     () -> cluster.committed("fulfilment", new TopicPartition("orders", 0)) > 500);
-            long began = System.nanoTime();
-            Caller admin = cluster.admin();
+            long startNanos = System.nanoTime();
+            ConsoleHttpClient admin = cluster.admin();
             System.out.printf(
-                    "first sign-in, which loads the console: %d ms%n", (System.nanoTime() - began) / 1_000_000);
+                    "first sign-in, which loads the console: %d ms%n", (System.nanoTime() - startNanos) / 1_000_000);
             for (String request : List.of("GET cluster", "GET topics")) {
                 time(request, () -> {
-                    long asked = System.nanoTime();
+                    long requestNanos = System.nanoTime();
                     admin.json(request);
-                    return (System.nanoTime() - asked) / 1_000_000;
+                    return (System.nanoTime() - requestNanos) / 1_000_000;
                 });
             }
             Page page = chromium.signedIn(cluster.url(), ConsoleCluster.ADMIN, ConsoleCluster.PASSWORD);
@@ -69,8 +69,8 @@ final class ConsoleTourIT {
             cluster.nodes().node(3).kill();
             open(page, "cluster");
             assertThat(page.locator("main")).containsText("1 broker down");
-            shoot(page, "cluster-degraded");
-            shoot(open(page, "explain"), "explain");
+            screenshot(page, "cluster-degraded");
+            screenshot(open(page, "explain"), "explain");
         }
     }
 
@@ -86,46 +86,46 @@ final class ConsoleTourIT {
     /** The pauses let plots fill. */
     private static void tour(Page page) {
         page.waitForTimeout(35_000);
-        shoot(page, "cluster");
+        screenshot(page, "cluster");
         for (String name : List.of("brokers", "quorum", "groups", "configs", "users", "acls", "quotas")) {
-            shoot(open(page, name), name);
+            screenshot(open(page, name), name);
         }
-        shoot(open(page, "topics?sort=rate"), "topics");
+        screenshot(open(page, "topics?sort=rate"), "topics");
         open(page, "topic?topic=orders").waitForTimeout(15_000);
-        shoot(page, "topic");
+        screenshot(page, "topic");
         open(page, "group?group=fulfilment").waitForTimeout(15_000);
-        shoot(page, "group");
-        shoot(open(page, "topic?topic=orders&tab=messages"), "messages");
+        screenshot(page, "group");
+        screenshot(open(page, "topic?topic=orders&tab=messages"), "messages");
         page.locator("tbody button").first().click();
         page.locator("dialog pre").first().waitFor();
-        shoot(page, "message");
+        screenshot(page, "message");
         press(page, "Close");
         press(page, "Produce");
-        shoot(page, "produce");
+        screenshot(page, "produce");
         press(open(page, "group?group=billing-nightly"), "Reset offsets");
         field(page, "Reset to").selectOption("latest");
         press(page, "Preview");
         page.locator("dialog table").waitFor();
-        shoot(page, "reset");
+        screenshot(page, "reset");
     }
 
-    private static Page open(Page page, String place) {
+    private static Page open(Page page, String route) {
         page.evaluate(
                 "place => new Promise(done => { onhashchange = () => setTimeout(done); location.hash = place; })",
-                "#/" + place);
+                "#/" + route);
         page.locator("main :is(tbody, .facts, .finding)").first().waitFor();
         return page;
     }
 
-    private static void shoot(Page page, String name) {
-        for (String look : List.of("phone", "dark", "light")) {
-            int width = look.equals("phone") ? 390 : 1280;
+    private static void screenshot(Page page, String name) {
+        for (String variant : List.of("phone", "dark", "light")) {
+            int width = variant.equals("phone") ? 390 : 1280;
             page.setViewportSize(width, 860);
             page.emulateMedia(new Page.EmulateMediaOptions()
-                    .setColorScheme(look.equals("dark") ? ColorScheme.DARK : ColorScheme.LIGHT));
+                    .setColorScheme(variant.equals("dark") ? ColorScheme.DARK : ColorScheme.LIGHT));
             page.waitForTimeout(200);
             page.screenshot(
-                    new Page.ScreenshotOptions().setPath(Path.of("target/console", name + "-" + look + ".png")));
+                    new Page.ScreenshotOptions().setPath(Path.of("target/console", name + "-" + variant + ".png")));
             assertEquals(width, page.evaluate("document.documentElement.scrollWidth"), name);
         }
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SideBySide
 final class ControllerConsoleIT {
     @Test
-    void itFollowsTheBrokers() throws Exception {
+    void consoleFollowsBrokerChanges() throws Exception {
         var spec = ClusterSpec.separate("controller-console", 1, 1)
                 .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,NAMED:SASL_PLAINTEXT")
                 .with("sasl.enabled.mechanisms", "PLAIN")
@@ -29,7 +29,7 @@ final class ControllerConsoleIT {
                         "listener.name.named.plain.sasl.jaas.config",
                         "org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"spool\";");
         int port = Ports.free();
-        var ann = new Caller("http://127.0.0.1:" + port + "/");
+        var ann = new ConsoleHttpClient("http://127.0.0.1:" + port + "/");
         try (var cluster = ProcessCluster.laidOut(spec, Distribution.underTest())) {
             var controller = cluster.node(101);
             var broker = cluster.node(1);
@@ -47,9 +47,9 @@ final class ControllerConsoleIT {
             cluster.awaitWhole();
             assertEquals(401, ann.signIn("ann", "wrong").statusCode());
             assertEquals(200, ann.signIn("ann", "spool").statusCode());
-            String answer =
+            String response =
                     ann.json("POST explain", "about", "topic", "topic", "none").toString();
-            assertTrue(answer.contains("--command-config client.properties --list"), answer);
+            assertTrue(response.contains("--command-config client.properties --list"), response);
 
             int moved = Ports.free();
             broker.kill();
@@ -69,10 +69,10 @@ final class ControllerConsoleIT {
         return settings.replaceAll("(?m)^(advertised\\.)?listeners=.*", "$0,NAMED://127.0.0.1:" + port);
     }
 
-    private static void await(Caller caller, String request, int status, String text) {
+    private static void await(ConsoleHttpClient client, String request, int status, String text) {
         Await.until(status + " with " + text, ConsoleCluster.DEADLINE, () -> {
-            var answer = caller.ask(request);
-            return answer.statusCode() == status && answer.body().contains(text);
+            var response = client.send(request);
+            return response.statusCode() == status && response.body().contains(text);
         });
     }
 }

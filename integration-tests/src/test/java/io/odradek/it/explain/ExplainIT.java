@@ -19,74 +19,74 @@ import org.junit.jupiter.api.Test;
 final class ExplainIT {
     private static final String QUICK = "healthy,changes,poison,hidden,down";
 
-    private static Map<String, Actors.Step> scenes(Stage stage, Judge judge) {
-        var actors = new Actors(stage);
-        var nodes = new NodeScenes(stage, actors, judge);
-        var replicas = new ReplicaScenes(stage, actors, judge);
-        var groups = new GroupScenes(stage, actors, judge);
-        var producers = new ProducerScenes(stage, actors, judge);
-        var access = new AccessScenes(stage, judge);
-        Map<String, Actors.Step> scenes = new LinkedHashMap<>();
-        scenes.put("too-few", groups::tooFewBrokers);
-        scenes.put("healthy", nodes::healthy);
-        scenes.put("stopping", nodes::stopping);
-        scenes.put("down", nodes::oneDownThenTwo);
-        scenes.put("frozen", nodes::frozen);
-        scenes.put("stale", nodes::staleSurvivor);
-        scenes.put("unbalanced", nodes::unbalanced);
-        scenes.put("full", replicas::full);
-        scenes.put("failed", replicas::failed);
-        scenes.put("slow-writes", replicas::slowWrites);
-        scenes.put("slow-followers", replicas::slowFollowers);
-        scenes.put("move", replicas::throttledMove);
-        scenes.put("throttle", replicas::forgottenThrottle);
-        scenes.put("one-address", access::oneWrong);
-        scenes.put("all-addresses", access::allWrong);
-        scenes.put("inside", access::wrongBetweenBrokers);
-        scenes.put("locked-out", access::lockedOut);
-        scenes.put("hidden", access::hiddenTopic);
-        scenes.put("poison", groups::poison);
-        scenes.put("transactions", producers::transactions);
-        scenes.put("classic", () -> groups.blocked("classic", GroupState.PREPARING_REBALANCE));
-        scenes.put("consumer", () -> groups.blocked("consumer", GroupState.RECONCILING));
-        scenes.put("slow-group", groups::slow);
-        scenes.put("astray", groups::astray);
-        scenes.put("quotas", producers::quotas);
-        scenes.put("hot", producers::hotThenTooLarge);
-        scenes.put("changes", producers::changes);
+    private static Map<String, ScenarioClients.Step> scenarios(ExplainFixture fixture, DiagnosisChecker checker) {
+        var clients = new ScenarioClients(fixture);
+        var nodes = new NodeScenarios(fixture, clients, checker);
+        var replicas = new ReplicaScenarios(fixture, clients, checker);
+        var groups = new GroupScenarios(fixture, clients, checker);
+        var producers = new ProducerScenarios(fixture, clients, checker);
+        var access = new AccessScenarios(fixture, checker);
+        Map<String, ScenarioClients.Step> scenarios = new LinkedHashMap<>();
+        scenarios.put("too-few", groups::tooFewBrokers);
+        scenarios.put("healthy", nodes::healthy);
+        scenarios.put("stopping", nodes::stopping);
+        scenarios.put("down", nodes::oneDownThenTwo);
+        scenarios.put("frozen", nodes::frozen);
+        scenarios.put("stale", nodes::staleSurvivor);
+        scenarios.put("unbalanced", nodes::unbalanced);
+        scenarios.put("full", replicas::full);
+        scenarios.put("failed", replicas::failed);
+        scenarios.put("slow-writes", replicas::slowWrites);
+        scenarios.put("slow-followers", replicas::slowFollowers);
+        scenarios.put("move", replicas::throttledMove);
+        scenarios.put("throttle", replicas::forgottenThrottle);
+        scenarios.put("one-address", access::oneWrongAddress);
+        scenarios.put("all-addresses", access::allAddressesWrong);
+        scenarios.put("inside", access::wrongBetweenBrokers);
+        scenarios.put("locked-out", access::lockedOut);
+        scenarios.put("hidden", access::hiddenTopic);
+        scenarios.put("poison", groups::poison);
+        scenarios.put("transactions", producers::transactions);
+        scenarios.put("classic", () -> groups.blocked("classic", GroupState.PREPARING_REBALANCE));
+        scenarios.put("consumer", () -> groups.blocked("consumer", GroupState.RECONCILING));
+        scenarios.put("slow-group", groups::slow);
+        scenarios.put("astray", groups::wrongOffsetsAndNames);
+        scenarios.put("quotas", producers::quotas);
+        scenarios.put("hot", producers::hotThenTooLarge);
+        scenarios.put("changes", producers::changes);
         if (System.getProperty("explain.scenes") != null) {
-            scenes.put("large", nodes::large);
+            scenarios.put("large", nodes::large);
         }
-        return scenes;
+        return scenarios;
     }
 
     @Test
     void namesTheCauseAndTheNextStepOfEverySituation() throws Exception {
         String table = System.getProperty("explain.table");
-        try (Stage stage = new Stage(table == null)) {
-            Judge judge = new Judge(stage.cluster(), table != null);
-            Map<String, Actors.Step> scenes = scenes(stage, judge);
+        try (ExplainFixture fixture = new ExplainFixture(table == null)) {
+            DiagnosisChecker checker = new DiagnosisChecker(fixture.cluster(), table != null);
+            Map<String, ScenarioClients.Step> scenarios = scenarios(fixture, checker);
             List<String> failed = new ArrayList<>();
             for (String name : System.getProperty(
-                            "explain.scenes", table == null ? QUICK : String.join(",", scenes.keySet()))
+                            "explain.scenes", table == null ? QUICK : String.join(",", scenarios.keySet()))
                     .split(",")) {
-                stage.mend();
+                fixture.reset();
                 try {
-                    Objects.requireNonNull(scenes.get(name), () -> "the scenes are " + scenes.keySet())
+                    Objects.requireNonNull(scenarios.get(name), () -> "the scenes are " + scenarios.keySet())
                             .run();
                 } catch (Exception | AssertionError e) {
                     if (table == null) {
-                        stage.cluster().printLogTails();
+                        fixture.cluster().printLogTails();
                         throw e;
                     }
                     failed.add("scene " + name + " broke off: " + e);
                     System.out.println(failed.getLast());
                 }
-                if (table != null && !judge.verdicts().isEmpty()) {
-                    Files.writeString(Path.of(table), SituationTable.of(judge.verdicts(), stage.cluster()));
+                if (table != null && !checker.results().isEmpty()) {
+                    Files.writeString(Path.of(table), SituationTable.of(checker.results(), fixture.cluster()));
                 }
             }
-            judge.verdicts().stream().filter(one -> !one.isRight()).forEach(one -> failed.add(one.situation()));
+            checker.results().stream().filter(one -> !one.isCorrect()).forEach(one -> failed.add(one.situation()));
             assertEquals(List.of(), failed);
         }
     }

@@ -14,9 +14,9 @@ final class SituationTable {
 
     private SituationTable() {}
 
-    static String of(List<Judge.Verdict> verdicts, ProcessCluster cluster) {
+    static String of(List<DiagnosisChecker.CheckResult> verdicts, ProcessCluster cluster) {
         double[] seconds = verdicts.stream()
-                .mapToDouble(one -> one.answer().tookMs() / 1000.0)
+                .mapToDouble(one -> one.result().tookMs() / 1000.0)
                 .sorted()
                 .toArray();
         String rows = verdicts.stream()
@@ -43,7 +43,7 @@ final class SituationTable {
             | situation | question | answer | next step | other findings | verdict |
             |---|---|---|---|---|---|
             """,
-                        verdicts.stream().filter(Judge.Verdict::isRight).count(),
+                        verdicts.stream().filter(DiagnosisChecker.CheckResult::isCorrect).count(),
                         verdicts.size(),
                         seconds[seconds.length / 2],
                         seconds[seconds.length - 1],
@@ -52,23 +52,23 @@ final class SituationTable {
                 + rows;
     }
 
-    private static String row(Judge.Verdict verdict) {
-        Optional<Finding> shown = verdict.expected()
-                .in(verdict.answer())
-                .or(() -> verdict.answer().findings().stream().findFirst());
+    private static String row(DiagnosisChecker.CheckResult checkResult) {
+        Optional<Finding> shown = checkResult.expected()
+                .in(checkResult.result())
+                .or(() -> checkResult.result().findings().stream().findFirst());
         return Stream.of(
-                        verdict.situation(),
-                        verdict.question().isEmpty() ? "the cluster" : "`" + String.join(" ", verdict.question()) + "`",
+                        checkResult.situation(),
+                        checkResult.question().isEmpty() ? "the cluster" : "`" + String.join(" ", checkResult.question()) + "`",
                         shown.map(one -> "`" + one.cause() + "`: " + one.text()).orElse("No finding."),
                         shown.stream()
                                 .flatMap(one -> one.next().stream())
                                 .map(step -> step.contains("/bin/kafka-") ? "`" + step + "`" : step)
                                 .collect(Collectors.joining(" ")),
-                        verdict.answer().alarms().stream()
+                        checkResult.result().alarms().stream()
                                 .filter(cause ->
                                         !cause.equals(shown.orElseThrow().cause()))
                                 .collect(Collectors.joining(", ")),
-                        verdict.isRight() ? "right" : "**wrong**")
+                        checkResult.isCorrect() ? "right" : "**wrong**")
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.it.history;
 
-import static io.odradek.it.history.Reader.Isolation.READ_COMMITTED;
-import static io.odradek.it.history.Reader.Isolation.READ_UNCOMMITTED;
+import static io.odradek.it.history.ReaderHistory.Isolation.READ_COMMITTED;
+import static io.odradek.it.history.ReaderHistory.Isolation.READ_UNCOMMITTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Test;
 
 /** Each flaw is found under its name, with the offending records; without a flaw, nothing is. */
 final class HistoryCheckerTest {
-    private final HandWritten history = new HandWritten();
+    private final HistoryBuilder history = new HistoryBuilder();
 
     @Test
-    void aHistoryWithoutAFlawPasses() {
+    void correctHistoryHasNoAnomalies() {
         history.acknowledged(0, 1, 2).unknown().acknowledged(3).unknown();
-        Reader reader = history.reader(READ_UNCOMMITTED);
+        ReaderHistory reader = history.reader(READ_UNCOMMITTED);
         reader.add(history.poll(0, 1));
         reader.add(history.poll(new long[] {2, 3}, new long[] {2, 4}));
-        reader.add(history.moved());
+        reader.add(history.reset());
         reader.add(history.poll(1, 2));
         history.last(new long[] {0, 1, 2, 3}, new long[] {0, 1, 2, 4});
         assertEquals(List.of(), history.anomalies());
@@ -41,7 +41,7 @@ final class HistoryCheckerTest {
                 .filter(a -> a.kind() == Kind.LOST_WRITE)
                 .findFirst()
                 .orElseThrow();
-        assertEquals(1, Value.sequence(lost.records().getFirst().value()));
+        assertEquals(1, RecordId.sequence(lost.records().getFirst().value()));
         assertEquals(1, lost.records().getFirst().offset());
         // The other record is where it was said to be.
         assertTrue(history.kinds().contains(Kind.INCONSISTENT_OFFSETS), found::toString);
@@ -61,7 +61,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void aRecordThatSomebodyReadMustStay() {
+    void recordThatWasReadMustRemain() {
         history.acknowledged(0).unknown();
         history.reader(READ_UNCOMMITTED).add(history.poll(0, 1));
         history.last(0, 0);
@@ -78,17 +78,17 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void whatWasUnderWayWhenItsProducerGaveUpMayBeThereTwice() {
-        Writer other = history.writer();
-        int givenUp = other.begin(1);
-        int underWay = other.begin(2);
-        other.givenUp(givenUp, 3);
-        other.acknowledged(underWay, 2, 4);
+    void recordInFlightWhenItsProducerGaveUpMayBeDuplicated() {
+        WriterHistory other = history.writer();
+        int expired = other.begin(1);
+        int inFlight = other.begin(2);
+        other.expired(expired, 3);
+        other.acknowledged(inFlight, 2, 4);
         int later = other.begin(5);
         other.acknowledged(later, 3, 6);
-        long first = Value.of(1, givenUp);
-        long second = Value.of(1, underWay);
-        long third = Value.of(1, later);
+        long first = RecordId.of(1, expired);
+        long second = RecordId.of(1, inFlight);
+        long third = RecordId.of(1, later);
         history.last(new long[] {0, 1, 2, 3}, new long[] {first, second, second, third});
         assertEquals(List.of(), history.anomalies());
         history.last(new long[] {0, 1, 2, 3, 4}, new long[] {first, second, second, third, third});
@@ -105,9 +105,9 @@ final class HistoryCheckerTest {
     @Test
     void recordsOfTwoProducersHaveNoOrder() {
         history.acknowledged(1);
-        Writer other = history.writer();
+        WriterHistory other = history.writer();
         other.acknowledged(other.begin(1), 0, 2);
-        history.last(new long[] {0, 1}, new long[] {Value.of(1, 0), Value.of(0, 0)});
+        history.last(new long[] {0, 1}, new long[] {RecordId.of(1, 0), RecordId.of(0, 0)});
         assertEquals(List.of(), history.anomalies());
     }
 
@@ -120,14 +120,14 @@ final class HistoryCheckerTest {
         assertEquals(
                 List.of("polled by reader-0", "polled by reader-1"),
                 history.anomalies().getFirst().records().stream()
-                        .map(Sighting::by)
+                        .map(Observation::by)
                         .toList());
     }
 
     @Test
-    void aReaderThatWasNotMovedMustNotSkip() {
+    void readerMustNotSkipWithoutASeek() {
         history.acknowledged(0, 1, 2).last(0, 2);
-        Reader reader = history.reader(READ_UNCOMMITTED);
+        ReaderHistory reader = history.reader(READ_UNCOMMITTED);
         reader.add(history.poll(0, 0));
         reader.add(history.poll(2, 2));
         assertEquals(List.of(Kind.POLL_SKIP), history.kinds());
@@ -141,9 +141,9 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void aReaderThatWasNotMovedMustNotGoBack() {
+    void readerMustNotGoBackWithoutASeek() {
         history.acknowledged(0, 1).last(0, 1);
-        Reader reader = history.reader(READ_UNCOMMITTED);
+        ReaderHistory reader = history.reader(READ_UNCOMMITTED);
         reader.add(history.poll(0, 1));
         reader.add(history.poll(1, 1));
         assertEquals(List.of(Kind.NON_MONOTONIC_POLL), history.kinds());
@@ -156,8 +156,8 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void aRefusedRecordMustNotBeRead() {
-        history.refused();
+    void rejectedRecordMustNotBeRead() {
+        history.rejected();
         history.reader(READ_UNCOMMITTED).add(history.poll(0, 0));
         assertEquals(List.of(Kind.ABORTED_READ), history.kinds());
     }
@@ -188,7 +188,7 @@ final class HistoryCheckerTest {
         history.inTransaction(0, 0).transaction(Outcome.COMMITTED);
         history.inTransaction(1, 2).transaction(Outcome.ABORTED);
         history.inTransaction(2, 4).transaction(Outcome.COMMITTED);
-        Reader reader = history.reader(READ_COMMITTED);
+        ReaderHistory reader = history.reader(READ_COMMITTED);
         reader.add(history.poll(new long[] {0, 4}, new long[] {0, 2}));
         assertEquals(List.of(), history.anomalies());
     }
@@ -197,13 +197,13 @@ final class HistoryCheckerTest {
     void aCommittedRecordMustNotBeSkipped() {
         history.inTransaction(0, 0).inTransaction(0, 1).inTransaction(0, 2);
         history.transaction(Outcome.COMMITTED);
-        Reader reader = history.reader(READ_COMMITTED);
+        ReaderHistory reader = history.reader(READ_COMMITTED);
         reader.add(history.poll(new long[] {0, 2}, new long[] {0, 2}));
         assertEquals(List.of(Kind.POLL_SKIP), history.kinds());
     }
 
     @Test
-    void ofACommittedTransactionNothingIsMissing() {
+    void committedTransactionMustBeComplete() {
         history.inTransaction(0, 0).inTransaction(0, 1).transaction(Outcome.COMMITTED);
         history.last(0, 0);
         assertEquals(List.of(Kind.TORN_TRANSACTION), history.kinds());
@@ -211,7 +211,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void ofAnAbortedTransactionNothingIsThereAndNothingIsMissed() {
+    void abortedTransactionMustBeInvisible() {
         history.inTransaction(0, 0).inTransaction(0, 1).transaction(Outcome.ABORTED);
         history.last(new long[0], new long[0]);
         assertEquals(List.of(), history.anomalies());
@@ -220,7 +220,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void aTransactionOfUnknownOutcomeIsThereWholeOrNotAtAll() {
+    void transactionOfUnknownOutcomeIsAllOrNothing() {
         history.inTransaction(0, 0).inTransaction(0, 1).transaction(Outcome.UNKNOWN);
         history.last(new long[0], new long[0]);
         assertEquals(List.of(), history.anomalies());
@@ -249,7 +249,7 @@ final class HistoryCheckerTest {
 
     @Test
     void bytesThatNobodySentAreAPhantom() {
-        history.last(new long[] {0}, new long[] {Value.CORRUPT});
+        history.last(new long[] {0}, new long[] {RecordId.CORRUPT});
         history.unknown();
         assertEquals(List.of(Kind.PHANTOM), history.kinds());
     }

@@ -1,6 +1,6 @@
 package io.odradek.it.mirror;
 
-import static io.odradek.it.mirror.VerifyMirrorIT.assertSays;
+import static io.odradek.it.mirror.VerifyMirrorIT.assertOutput;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.LogTails;
@@ -8,8 +8,8 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
-import io.odradek.it.migrate.Mirror;
-import io.odradek.it.migrate.Population;
+import io.odradek.it.migrate.MirrorCommands;
+import io.odradek.it.migrate.MigrationDataSet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -35,85 +35,85 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MigrationIT {
     private static final boolean FULL = "full".equals(System.getProperty("migrate"));
     private static final int NODES = FULL ? 3 : 1;
-    private static final Population POPULATION = FULL ? Population.FULL : Population.SMALL;
+    private static final MigrationDataSet POPULATION = FULL ? MigrationDataSet.FULL : MigrationDataSet.SMALL;
     private static final String WAIT = "--wait=120";
 
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
     @Test
-    void clientsMoveInThreeBatchesAndReturn() throws Exception {
-        try (var apache = ApacheKafka.start(guarded("migration-old", NODES));
-                var ours = ProcessCluster.start(guarded("migration-new", NODES));
-                var first = new Batch(POPULATION, 0, 3);
-                var second = new Batch(POPULATION, 1, 3);
-                var third = new Batch(POPULATION, 2, 3)) {
+    void clientsMigrateInThreeBatchesAndRollBack() throws Exception {
+        try (var apache = ApacheKafka.start(withAuthorizer("migration-old", NODES));
+                var odradek = ProcessCluster.start(withAuthorizer("migration-new", NODES));
+                var first = new ClientBatch(POPULATION, 0, 3);
+                var second = new ClientBatch(POPULATION, 1, 3);
+                var third = new ClientBatch(POPULATION, 2, 3)) {
             var batches = List.of(first, second, third);
-            POPULATION.settle(apache);
+            POPULATION.populate(apache);
             var acls = Set.of(
                     acl(ResourceType.TOPIC, "plain-0", PatternType.LITERAL, AclOperation.WRITE),
                     acl(ResourceType.GROUP, "group-", PatternType.PREFIXED, AclOperation.READ));
             apache.admin().createAcls(acls).all().get();
-            for (Batch batch : batches) {
+            for (ClientBatch batch : batches) {
                 batch.startWriting(apache);
                 batch.startReading(apache);
             }
-            say("clients run on Apache Kafka");
-            moveIn(apache, ours, batches);
+            log("clients run on Apache Kafka");
+            migrate(apache, odradek, batches);
             assertEquals(
                     acls,
-                    Set.copyOf(ours.admin()
+                    Set.copyOf(odradek.admin()
                             .describeAcls(AclBindingFilter.ANY)
                             .values()
                             .get()));
-            moveBack(apache, ours, batches);
-            for (Batch batch : batches) {
+            rollBack(apache, odradek, batches);
+            for (ClientBatch batch : batches) {
                 batch.awaitWrites();
                 batch.stopWriting();
-                say(batch.awaitRead() + " records of a batch were read once each");
+                log(batch.awaitRead() + " records of a batch were read once each");
                 batch.stopReading();
             }
         }
     }
 
-    private void moveIn(ProcessCluster apache, ProcessCluster ours, List<Batch> batches) throws Exception {
-        Mirror in = Mirror.of(apache, ours);
-        try (var maker = in.start(in.migration(beside(ours, "in.properties"), NODES))) {
-            Mirror.awaitTopics(
-                    maker,
-                    ours,
-                    POPULATION.all().stream().map(Population.Topic::name).toList());
-            say(in.verify("--skip", "groups,settings,acls", WAIT).ok());
-            batches.forEach(Batch::awaitRead);
-            assertSays(
+    private void migrate(ProcessCluster apache, ProcessCluster odradek, List<ClientBatch> batches) throws Exception {
+        MirrorCommands in = MirrorCommands.of(apache, odradek);
+        try (var mirrorMaker = in.start(in.migration(fileNextTo(odradek, "in.properties"), NODES))) {
+            MirrorCommands.awaitTopics(
+                    mirrorMaker,
+                    odradek,
+                    POPULATION.all().stream().map(MigrationDataSet.Topic::name).toList());
+            log(in.verify("--skip", "groups,settings,acls", WAIT).ok());
+            batches.forEach(ClientBatch::awaitRead);
+            assertOutput(
                     2, in.switchOver("--topic", batches.getFirst().topics(), "--execute"), "has members on the source");
-            together(batches.get(0), in, ours);
-            consumersFirst(batches.get(1), in, ours);
-            producersFirst(batches.get(2), in, ours);
-            say(in.verify("--skip", "groups", "--allow", "appended").ok());
-            batches.forEach(Batch::awaitRead);
+            together(batches.get(0), in, odradek);
+            consumersFirst(batches.get(1), in, odradek);
+            producersFirst(batches.get(2), in, odradek);
+            log(in.verify("--skip", "groups", "--allow", "appended").ok());
+            batches.forEach(ClientBatch::awaitRead);
         }
     }
 
-    private void moveBack(ProcessCluster apache, ProcessCluster ours, List<Batch> batches) throws Exception {
-        Mirror back = Mirror.of(ours, apache);
-        Path turned = back.back()
+    private void rollBack(ProcessCluster apache, ProcessCluster odradek, List<ClientBatch> batches) throws Exception {
+        MirrorCommands back = MirrorCommands.of(odradek, apache);
+        Path reversedConfig = back.reversed()
                 .migration(
-                        beside(ours, "back.properties"), NODES, "old->new.enabled = false", "new->old.enabled = true");
-        assertSays(
+                        fileNextTo(odradek, "back.properties"), NODES, "old->new.enabled = false", "new->old.enabled = true");
+        assertOutput(
                 1,
-                Command.script(back.dist(), "connect-mirror-maker.sh", turned.toString())
+                Command.script(back.dist(), "connect-mirror-maker.sh", reversedConfig.toString())
                         .run(),
                 "--resume-mirror 'new->old'");
         back.switchOver("--resume-mirror", "new->old", "--execute", WAIT).ok();
-        try (var _ = back.start(turned)) {
-            say(back.verify("--skip", "groups", WAIT).ok());
-            for (Batch batch : batches) {
+        try (var _ = back.start(reversedConfig)) {
+            log(back.verify("--skip", "groups", WAIT).ok());
+            for (ClientBatch batch : batches) {
                 together(batch, back, apache);
             }
         }
     }
 
-    private void together(Batch batch, Mirror mirror, ProcessCluster to) throws Exception {
+    private void together(ClientBatch batch, MirrorCommands mirror, ProcessCluster to) throws Exception {
         batch.stopReading();
         batch.awaitWrites();
         batch.stopWriting();
@@ -123,7 +123,7 @@ class MigrationIT {
         batch.startReading(to);
     }
 
-    private void consumersFirst(Batch batch, Mirror mirror, ProcessCluster to) throws Exception {
+    private void consumersFirst(ClientBatch batch, MirrorCommands mirror, ProcessCluster to) throws Exception {
         batch.stopReading();
         switchOver(batch, mirror, WAIT);
         batch.startReading(to);
@@ -133,7 +133,7 @@ class MigrationIT {
         batch.startWriting(to);
     }
 
-    private void producersFirst(Batch batch, Mirror mirror, ProcessCluster to) throws Exception {
+    private void producersFirst(ClientBatch batch, MirrorCommands mirror, ProcessCluster to) throws Exception {
         batch.stopWriting();
         switchOver(batch, mirror, "--skip=groups");
         batch.startWriting(to);
@@ -143,21 +143,21 @@ class MigrationIT {
         batch.startReading(to);
     }
 
-    private void switchOver(Batch batch, Mirror mirror, String option) {
+    private void switchOver(ClientBatch batch, MirrorCommands mirror, String option) {
         long before = System.nanoTime();
         mirror.switchOver("--topic", batch.topics(), option, "--execute").ok();
-        say("a switch took %.1f s".formatted((System.nanoTime() - before) / 1e9));
+        log("a switch took %.1f s".formatted((System.nanoTime() - before) / 1e9));
     }
 
-    private void say(String text) {
-        System.out.printf("%.0f s: %s%n", (System.nanoTime() - began) / 1e9, text);
+    private void log(String text) {
+        System.out.printf("%.0f s: %s%n", (System.nanoTime() - startNanos) / 1e9, text);
     }
 
-    static Path beside(ProcessCluster cluster, String name) {
+    static Path fileNextTo(ProcessCluster cluster, String name) {
         return cluster.node(1).config().dir().resolveSibling(name);
     }
 
-    static ClusterSpec guarded(String name, int nodes) {
+    static ClusterSpec withAuthorizer(String name, int nodes) {
         return ApacheKafka.spec(name, nodes)
                 .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("super.users", "User:ANONYMOUS");

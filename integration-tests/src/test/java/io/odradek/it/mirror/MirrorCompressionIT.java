@@ -8,7 +8,7 @@ import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.migrate.Mirror;
+import io.odradek.it.migrate.MirrorCommands;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,8 +41,8 @@ final class MirrorCompressionIT {
 
     @Test
     void everyCodecAndSizeLimitIsMirrored() throws Exception {
-        try (var source = ProcessCluster.start(MigrationIT.guarded("codecs-old", 1));
-                var target = ProcessCluster.start(MigrationIT.guarded("codecs-new", 1))) {
+        try (var source = ProcessCluster.start(MigrationIT.withAuthorizer("codecs-old", 1));
+                var target = ProcessCluster.start(MigrationIT.withAuthorizer("codecs-new", 1))) {
             for (String codec : CODECS) {
                 write(
                         source,
@@ -64,9 +64,9 @@ final class MirrorCompressionIT {
             // With the batch's overhead it is at the limit, and any codec makes it larger.
             write(source, "full", "none", Map.of(LIMIT, "50072"), List.of(text(50_000, 256)));
 
-            Mirror mirror = Mirror.of(source, target);
-            try (var maker = mirror.start(mirror.migration(MigrationIT.beside(target, "mm2.properties"), 1))) {
-                Mirror.awaitTopics(maker, target, records.keySet());
+            MirrorCommands mirror = MirrorCommands.of(source, target);
+            try (var maker = mirror.start(mirror.migration(MigrationIT.fileNextTo(target, "mm2.properties"), 1))) {
+                MirrorCommands.awaitTopics(maker, target, records.keySet());
                 Await.until("all records are copied", Duration.ofMinutes(2), () -> {
                     assertFalse(
                             maker.output().contains("RecordTooLargeException"), "a task has failed on a record's size");

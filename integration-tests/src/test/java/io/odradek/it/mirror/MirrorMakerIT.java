@@ -1,14 +1,14 @@
 package io.odradek.it.mirror;
 
-import static io.odradek.it.mirror.VerifyMirrorIT.assertSays;
+import static io.odradek.it.mirror.VerifyMirrorIT.assertOutput;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.migrate.Mirror;
-import io.odradek.it.migrate.Population;
+import io.odradek.it.migrate.MirrorCommands;
+import io.odradek.it.migrate.MigrationDataSet;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,13 +30,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SideBySide
 class MirrorMakerIT {
     @Test
-    void recordsSettingsAclsAndPositionsArriveUnderTheSourcesName() throws Exception {
-        try (var a = ProcessCluster.start(MigrationIT.guarded("mirror-a", 1));
-                var b = ProcessCluster.start(MigrationIT.guarded("mirror-b", 1))) {
-            new Population(4, 1, 60).settle(a);
-            new Population(1, 1, 60).settle(b);
+    void recordsConfigsAclsAndOffsetsAreMirroredUnderTheSourcePrefix() throws Exception {
+        try (var a = ProcessCluster.start(MigrationIT.withAuthorizer("mirror-a", 1));
+                var b = ProcessCluster.start(MigrationIT.withAuthorizer("mirror-b", 1))) {
+            new MigrationDataSet(4, 1, 60).populate(a);
+            new MigrationDataSet(1, 1, 60).populate(b);
             a.admin().createAcls(List.of(mayRead("plain-0"))).all().get();
-            Mirror mirror = Mirror.of(a, b);
+            MirrorCommands mirror = MirrorCommands.of(a, b);
             write(a, "resumed-0", "copied before", "new");
             write(b, "A.resumed-0", "copied before");
             mirror.switchOver("--prefix=A.", "--resume-mirror=A->B", "--execute")
@@ -48,13 +48,13 @@ class MirrorMakerIT {
                 sync.topic.acls.interval.seconds = 1
                 """;
             Path file = Files.writeString(
-                    MigrationIT.beside(b, "mm2.properties"),
+                    MigrationIT.fileNextTo(b, "mm2.properties"),
                     "\uFEFF" + text.replace("\n", "\r\n"),
                     StandardCharsets.UTF_16LE);
-            try (var maker = mirror.start(file)) {
-                Mirror.awaitTopics(
-                        maker, b, List.of("A.plain-0", "A.compacted-1", "A.transactional-2", "A.configured-3"));
-                Mirror.awaitTopics(maker, a, List.of("B.plain-0"));
+            try (var mirrorMaker = mirror.start(file)) {
+                MirrorCommands.awaitTopics(
+                        mirrorMaker, b, List.of("A.plain-0", "A.compacted-1", "A.transactional-2", "A.configured-3"));
+                MirrorCommands.awaitTopics(mirrorMaker, a, List.of("B.plain-0"));
                 Await.until(
                         "the ACL arrives",
                         Duration.ofMinutes(1),
@@ -71,14 +71,14 @@ class MirrorMakerIT {
                                 .partitionsToOffsetAndMetadata()
                                 .get()
                                 .containsKey(new TopicPartition("A.plain-0", 0)));
-                mirror.back()
+                mirror.reversed()
                         .verify("--prefix=B.", "--topic=plain-0", "--skip=groups")
                         .ok();
-                var rough = mirror.verify("--prefix=A.", "--topic=[a-z]+-.");
-                assertSays(2, rough, "again; the right target offset");
-                assertFalse(rough.out().contains("[setting]"), rough::toString);
-                assertSays(2, mirror.switchOver("--prefix=A.", "--resume-mirror=A->B"), "has workers");
-                maker.kill();
+                var approximate = mirror.verify("--prefix=A.", "--topic=[a-z]+-.");
+                assertOutput(2, approximate, "again; the right target offset");
+                assertFalse(approximate.out().contains("[setting]"), approximate::toString);
+                assertOutput(2, mirror.switchOver("--prefix=A.", "--resume-mirror=A->B"), "has workers");
+                mirrorMaker.kill();
             }
             mirror.switchOver("--prefix=A.", "--topic=[a-z]+-.", "--execute").ok();
             mirror.verify("--prefix=A.", "--topic=[a-z]+-.").ok();
@@ -87,7 +87,7 @@ class MirrorMakerIT {
 
     private static void write(ProcessCluster cluster, String topic, String... values) throws Exception {
         cluster.createTopic(topic, 1, 1, Map.of("retention.ms", "-1"));
-        try (var producer = Population.producer(cluster.bootstrap(), Map.of())) {
+        try (var producer = MigrationDataSet.producer(cluster.bootstrap(), Map.of())) {
             for (String value : values) {
                 producer.send(new ProducerRecord<>(topic, 0, 1L, "key", value)).get();
             }

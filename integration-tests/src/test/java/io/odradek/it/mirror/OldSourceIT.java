@@ -1,11 +1,11 @@
 package io.odradek.it.mirror;
 
-import static io.odradek.it.mirror.VerifyMirrorIT.assertSays;
+import static io.odradek.it.mirror.VerifyMirrorIT.assertOutput;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.LogTails;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.migrate.Mirror;
+import io.odradek.it.migrate.MirrorCommands;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,9 +25,9 @@ class OldSourceIT {
     private static final String OTHER_DEFAULT = "--ignore-setting=max.message.bytes";
 
     @Test
-    void groupsGoOnAtTheirRecordThereAndBack() throws Exception {
-        try (var ours = ProcessCluster.start(MigrationIT.guarded("old-source", 1));
-                var old = new OldKafka(Path.of(System.getProperty("migrate.java8")), MigrationIT.beside(ours, "."))) {
+    void groupsResumeAtTheSameRecordAfterMigrationAndRollback() throws Exception {
+        try (var ours = ProcessCluster.start(MigrationIT.withAuthorizer("old-source", 1));
+                var old = new Kafka011Broker(Path.of(System.getProperty("migrate.java8")), MigrationIT.fileNextTo(ours, "."))) {
             old.start();
             for (String topic : TOPICS) {
                 old.command("kafka.admin.TopicCommand --create --partitions 1 --replication-factor 1 --zookeeper "
@@ -42,11 +42,11 @@ class OldSourceIT {
                     .run()
                     .ok();
 
-            var in = new Mirror(ours.distribution(), old.bootstrap(), ours.bootstrap());
-            try (var maker = in.start(in.migration(MigrationIT.beside(ours, "in.properties"), 1))) {
-                Mirror.awaitTopics(maker, ours, TOPICS);
+            var in = new MirrorCommands(ours.distribution(), old.bootstrap(), ours.bootstrap());
+            try (var maker = in.start(in.migration(MigrationIT.fileNextTo(ours, "in.properties"), 1))) {
+                MirrorCommands.awaitTopics(maker, ours, TOPICS);
                 System.out.println(in.switchOver("--execute", "--wait=60").ok());
-                assertSays(0, in.verify(), "300 equal records, 3 group positions");
+                assertOutput(0, in.verify(), "300 equal records, 3 group positions");
             }
             assertEquals(
                     1,
@@ -57,26 +57,26 @@ class OldSourceIT {
                             .size());
             TOPICS.forEach(topic -> useTopic(old, ours.bootstrap(), topic, 1));
 
-            Mirror back = in.back();
+            MirrorCommands back = in.reversed();
             back.switchOver("--resume-mirror=new->old", "--execute").ok();
             try (var _ = back.start(in.migration(
-                    MigrationIT.beside(ours, "back.properties"),
+                    MigrationIT.fileNextTo(ours, "back.properties"),
                     1,
                     "old->new.enabled = false",
                     "new->old.enabled = true",
                     "old.producer.enable.idempotence = false"))) {
                 System.out.println(
                         back.switchOver("--execute", "--wait=60", OTHER_DEFAULT).ok());
-                assertSays(0, back.verify(OTHER_DEFAULT), "600 equal records, 3 group positions");
+                assertOutput(0, back.verify(OTHER_DEFAULT), "600 equal records, 3 group positions");
             }
             TOPICS.forEach(topic -> useTopic(old, old.bootstrap(), topic, 2));
         }
     }
 
     /** Writes the next hundred numbers; the group reads its next seventy. */
-    private static void useTopic(OldKafka old, String bootstrap, String topic, int turn) {
+    private static void useTopic(Kafka011Broker old, String bootstrap, String topic, int round) {
         old.command("kafka.tools.ConsoleProducer --broker-list %s --topic %s".formatted(bootstrap, topic))
-                .input(numbers(turn, 100))
+                .input(numbers(round, 100))
                 .run()
                 .ok();
         // This console consumer commits what it has polled, printed or not.
@@ -85,11 +85,11 @@ class OldSourceIT {
                         + " --consumer-property max.poll.records=1 --consumer-property group.id=of-" + topic)
                 .run()
                 .ok();
-        assertEquals(numbers(turn, 70), read);
+        assertEquals(numbers(round, 70), read);
     }
 
-    private static String numbers(int turn, int count) {
-        return IntStream.range(turn * count, (turn + 1) * count)
+    private static String numbers(int round, int count) {
+        return IntStream.range(round * count, (round + 1) * count)
                 .mapToObj(n -> n + "\n")
                 .collect(Collectors.joining());
     }

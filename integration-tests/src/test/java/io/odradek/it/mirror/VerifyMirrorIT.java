@@ -8,8 +8,8 @@ import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
-import io.odradek.it.migrate.Mirror;
-import io.odradek.it.migrate.Population;
+import io.odradek.it.migrate.MirrorCommands;
+import io.odradek.it.migrate.MigrationDataSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ class VerifyMirrorIT {
 
     private final ProcessCluster source = ProcessCluster.start(ApacheKafka.spec("verify-source", 1));
     private final ProcessCluster target = ProcessCluster.start(ApacheKafka.spec("verify-target", 1));
-    private final Mirror mirror = Mirror.of(source, target);
+    private final MirrorCommands mirror = MirrorCommands.of(source, target);
 
     @AfterAll
     void stop() {
@@ -44,7 +44,7 @@ class VerifyMirrorIT {
     }
 
     @Test
-    void findsEachOfFivePlantedDifferencesAndNothingElse() throws Exception {
+    void findsExactlyTheFiveInjectedDifferences() throws Exception {
         write("p-clean", 10, _ -> {});
         write("p-lost", 10, records -> records.remove(7));
         write("p-value", 10, records -> records.set(6, record("p-value", 6, "other")));
@@ -62,7 +62,7 @@ class VerifyMirrorIT {
         commit(target, "wrong", "p-clean", 9);
 
         var found = mirror.verify("--topic", "p-.*");
-        assertSays(2, found, """
+        assertOutput(2, found, """
             Differences:
               [missing] p-lost-0: 1 record not on the target; the first at source offset 9, target offset 7
               [changed] p-header-0: 1 record different on the target; the first at source offset 4, target offset 2, in its headers
@@ -71,25 +71,25 @@ class VerifyMirrorIT {
               [position] p-clean-0: group wrong is at source offset 9 and target offset 9: it would skip 2 records; the right target offset is 7
 
             """);
-        assertSays(0, mirror.verify("--topic", "p-clean", "--group", "right", "--json"), "{\"result\":\"same\"");
-        assertSays(2, mirror.switchOver("--topic", "p-lost", "--execute"), "[missing]");
-        assertSays(2, mirror.switchOver("--topic", "p-clean", "--execute"), "--rewind sets it back to 7");
+        assertOutput(0, mirror.verify("--topic", "p-clean", "--group", "right", "--json"), "{\"result\":\"same\"");
+        assertOutput(2, mirror.switchOver("--topic", "p-lost", "--execute"), "[missing]");
+        assertOutput(2, mirror.switchOver("--topic", "p-clean", "--execute"), "--rewind sets it back to 7");
     }
 
     @Test
-    void whatWasNotComparedIsNoSuccess() throws Exception {
+    void incompleteComparisonIsNotASuccess() throws Exception {
         write("open", 3, _ -> {});
-        try (var producer = Population.producer(source.bootstrap(), Map.of("transactional.id", "open"))) {
+        try (var producer = MigrationDataSet.producer(source.bootstrap(), Map.of("transactional.id", "open"))) {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(record("open", 3, "undecided")).get();
-            assertSays(
+            assertOutput(
                     1,
                     mirror.verify("--topic", "open", "--wait", "0"),
                     "offsets 6 to 6 of the source lie behind an open transaction");
         }
-        assertSays(1, mirror.verify("--topic", "open,opne"), "'opne' matches no topic");
-        assertSays(1, Mirror.of(source, source).verify(), "lead to the same brokers");
+        assertOutput(1, mirror.verify("--topic", "open,opne"), "'opne' matches no topic");
+        assertOutput(1, MirrorCommands.of(source, source).verify(), "lead to the same brokers");
     }
 
     @Test
@@ -105,19 +105,19 @@ class VerifyMirrorIT {
         assertEquals(Map.of(new TopicPartition("long", 0), new OffsetAndMetadata(19_990 + 2_950)), positions);
     }
 
-    static void assertSays(int status, Command.Result result, String words) {
+    static void assertOutput(int status, Command.Result result, String expected) {
         assertEquals(status, result.status(), result::toString);
-        assertTrue(result.all().contains(words), result::toString);
+        assertTrue(result.all().contains(expected), result::toString);
     }
 
     /** The source begins with an aborted record and its marker, so its offsets are two ahead. */
-    private void write(String topic, int count, java.util.function.Consumer<List<ProducerRecord<String, String>>> plant)
+    private void write(String topic, int count, java.util.function.Consumer<List<ProducerRecord<String, String>>> mutate)
             throws Exception {
         source.createTopic(topic, 1, 1, Map.of());
         target.createTopic(topic, 1, 1, Map.of());
         var copies = new ArrayList<ProducerRecord<String, String>>();
-        try (var original = Population.producer(source.bootstrap(), Map.of("transactional.id", topic));
-                var copy = Population.producer(target.bootstrap(), Map.of())) {
+        try (var original = MigrationDataSet.producer(source.bootstrap(), Map.of("transactional.id", topic));
+                var copy = MigrationDataSet.producer(target.bootstrap(), Map.of())) {
             original.initTransactions();
             original.beginTransaction();
             original.send(record(topic, 0, "aborted")).get();
@@ -128,9 +128,9 @@ class VerifyMirrorIT {
                 copies.add(record(topic, n, "value"));
             }
             original.commitTransaction();
-            plant.accept(copies);
-            for (var answer : copies.stream().map(copy::send).toList()) {
-                answer.get();
+            mutate.accept(copies);
+            for (var future : copies.stream().map(copy::send).toList()) {
+                future.get();
             }
         }
     }

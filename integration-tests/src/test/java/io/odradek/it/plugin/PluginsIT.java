@@ -176,7 +176,7 @@ final class PluginsIT {
     }
 
     @Test
-    void theTopicPolicyJudgesEachTopicOfARequest() throws Exception {
+    void topicPolicyChecksEachTopicOfARequest() throws Exception {
         for (boolean validateOnly : new boolean[] {true, false}) {
             var results = cluster.admin()
                     .createTopics(
@@ -226,7 +226,7 @@ final class PluginsIT {
     }
 
     @Test
-    void aPluginThatThrowsOrHangsDeniesAndStallsNobodyElse() throws Exception {
+    void pluginThatThrowsOrHangsDeniesAndStallsNoOtherClient() throws Exception {
         List<Future<?>> logins = new ArrayList<>();
         List<Future<?>> authorizations = new ArrayList<>();
         List<Future<?>> creations = new ArrayList<>();

@@ -50,10 +50,10 @@ public final class SamplePlugins {
     private SamplePlugins() {}
 
     /** Throws if {@code text} ends in {@code WHO-throws}, and does not return if it ends in {@code WHO-hangs}. */
-    private static void failOnRequest(String who, String text) {
-        if (text.endsWith(who + "-throws")) {
+    private static void failOnRequest(String pluginName, String text) {
+        if (text.endsWith(pluginName + "-throws")) {
             throw new IllegalStateException("sample failure\nforged line");
-        } else if (text.endsWith(who + "-hangs")) {
+        } else if (text.endsWith(pluginName + "-hangs")) {
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {

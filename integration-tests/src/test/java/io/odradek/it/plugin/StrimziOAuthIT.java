@@ -64,9 +64,9 @@ final class StrimziOAuthIT {
             createTopic(token(key, ISSUER, "anna"), "by-anna");
             assertEquals(Set.of("by-anna"), cluster.admin().listTopics().names().get());
 
-            assertInstanceOf(TopicAuthorizationException.class, refusal(token(key, ISSUER, "otto")));
-            assertInstanceOf(SaslAuthenticationException.class, refusal(token(newKey(), ISSUER, "anna")));
-            assertInstanceOf(SaslAuthenticationException.class, refusal(token(key, "https://other.test", "anna")));
+            assertInstanceOf(TopicAuthorizationException.class, failureOf(token(key, ISSUER, "otto")));
+            assertInstanceOf(SaslAuthenticationException.class, failureOf(token(newKey(), ISSUER, "anna")));
+            assertInstanceOf(SaslAuthenticationException.class, failureOf(token(key, "https://other.test", "anna")));
         } finally {
             jwks.stop(0);
         }
@@ -126,7 +126,7 @@ final class StrimziOAuthIT {
         return jwt.serialize();
     }
 
-    private @Nullable Throwable refusal(String token) {
+    private @Nullable Throwable failureOf(String token) {
         return assertThrows(ExecutionException.class, () -> createTopic(token, "refused"))
                 .getCause();
     }

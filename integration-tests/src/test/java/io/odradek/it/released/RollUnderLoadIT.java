@@ -8,7 +8,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.oracle.Answers;
+import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
@@ -52,30 +52,30 @@ final class RollUnderLoadIT {
                         "warm nodes",
                         SOON,
                         () -> producer.acknowledged() > (long) WARM_SECONDS * ROUNDS_PER_SECOND * partitions);
-                long begun = System.nanoTime();
+                long startNanos = System.nanoTime();
                 var order = Roll.through(cluster, node -> {
                     node.stop(SOON);
                     node.install(to);
                     node.start();
                 });
-                long ended = System.nanoTime();
-                List<Answers> answers = producer.finish();
-                long[] silences = answers.stream()
-                        .mapToLong(a -> a.longestGapNanos(begun, ended) / 1_000_000)
+                long endNanos = System.nanoTime();
+                List<ProduceResults> results = producer.finish();
+                long[] gaps = results.stream()
+                        .mapToLong(a -> a.longestGapNanos(startNanos, endNanos) / 1_000_000)
                         .sorted()
                         .toArray();
-                long calm = answers.stream()
-                        .mapToLong(a -> a.longestGapNanos(begun - 5_000_000_000L, begun - 1_000_000_000L) / 1_000_000)
+                long baselineGap = results.stream()
+                        .mapToLong(a -> a.longestGapNanos(startNanos - 5_000_000_000L, startNanos - 1_000_000_000L) / 1_000_000)
                         .max()
                         .orElseThrow();
-                Verdict verdict = Verdict.of(answers, TopicReader.readAll(client, TOPIC, partitions));
+                Verdict verdict = Verdict.of(results, TopicReader.readAll(client, TOPIC, partitions));
                 System.out.printf(
                         "RollUnderLoadIT: %.1f s; longest silence %d ms (before: %d ms), of the median partition %d ms, above a second in %d partitions; %s%n",
-                        (ended - begun) / 1e9,
-                        silences[partitions - 1],
-                        calm,
-                        silences[partitions / 2],
-                        Arrays.stream(silences).filter(ms -> ms > 1000).count(),
+                        (endNanos - startNanos) / 1e9,
+                        gaps[partitions - 1],
+                        baselineGap,
+                        gaps[partitions / 2],
+                        Arrays.stream(gaps).filter(ms -> ms > 1000).count(),
                         verdict);
                 assertEquals(cluster.nodes().size(), order.size());
                 assertTrue(verdict.clean() && verdict.refused() + verdict.unknown() == 0, verdict::toString);

@@ -61,7 +61,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class AuthorizationIT {
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final String CLIENT = "User:ANONYMOUS at 127.0.0.1";
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void aclsAreIntroducedInAuditOnlyModeAndThenEnforcedWithoutSuperUsers() throws Exception {
@@ -83,7 +83,7 @@ final class AuthorizationIT {
                     acl(ALLOW, READ, GROUP, "g", "*"),
                     acl(ALLOW, ALL, TOPIC, "log-open", "127.0.0.0/8"));
 
-            node.stop(SOON);
+            node.stop(TIMEOUT);
             set(node, "authorizer.audit.only=false");
             node.start();
             cluster.awaitWhole();
@@ -112,13 +112,13 @@ final class AuthorizationIT {
             consumer.subscribe(new SubscriptionPattern("log-.*"));
             Await.until(
                     "a record is read",
-                    SOON,
+                    TIMEOUT,
                     () -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
             assertEquals(Set.of(new TopicPartition("log-open", 0)), consumer.assignment());
             create(cluster, acl(ALLOW, READ, TOPIC, "log-secret", "*"));
             Await.until(
                     "the other topic is read",
-                    SOON,
+                    TIMEOUT,
                     () -> consumer.poll(Duration.ofMillis(100))
                             .partitions()
                             .contains(new TopicPartition("log-secret", 0)));
@@ -154,14 +154,14 @@ final class AuthorizationIT {
                     acl(DENY, DELETE, TOPIC, "orders", "127.0.0.0/8"),
                     acl(ALLOW, ALL, TOPIC, "dlq.orders", "*"),
                     acl(DENY, WRITE, TOPIC, "dlq.orders", "*"));
-            cluster.node(2).stop(SOON);
+            cluster.node(2).stop(TIMEOUT);
             set(cluster.node(2), "authorizer.class.name=");
             cluster.node(2).start();
             cluster.awaitWhole();
-            cluster.awaitInSync("dlq.orders", 2, SOON);
+            cluster.awaitInSync("dlq.orders", 2, TIMEOUT);
             Await.until(
                     "broker 2 leads orders again",
-                    SOON,
+                    TIMEOUT,
                     () -> cluster.leaders("orders").equals(Map.of(0, 2)));
 
             assertEquals(
@@ -175,7 +175,7 @@ final class AuthorizationIT {
             try (var _ = new Workers(
                     1, cluster.client(Map.of("group.id", "billing")), "orders", _ -> AcknowledgeType.REJECT)) {
                 // The record is done only once a broker has written its dead letter.
-                group.awaitStart(new TopicPartition("orders", 0), 1, SOON);
+                group.awaitStart(new TopicPartition("orders", 0), 1, TIMEOUT);
             }
         }
     }

@@ -7,7 +7,7 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.migrate.Population;
+import io.odradek.it.migrate.MigrationDataSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,16 +50,16 @@ final class EarlierImportIT {
     @Test
     void zooKeeperAndAllThreeMessageFormats() throws Exception {
         int scramPort = Ports.free();
-        try (var old = Moves.ours(Moves.spec("zookeeper-old", 3));
+        try (var old = TransferSteps.odradek(TransferSteps.spec("zookeeper-old", 3));
                 var kafka = new EarlierKafka("2.8.2", old);
-                var ours = Moves.ours(withController(Moves.spec("zookeeper-ours", 3)));
-                var back = Moves.apache(withController(Moves.spec("zookeeper-back", 3)))) {
+                var ours = TransferSteps.odradek(withController(TransferSteps.spec("zookeeper-ours", 3)));
+                var back = TransferSteps.apache(withController(TransferSteps.spec("zookeeper-back", 3)))) {
             String zooKeeper = kafka.withZooKeeper();
             kafka.start();
-            Contents.addAccess(old.admin(), true);
+            ClusterContents.addAccess(old.admin(), true);
             writeAllFormats(old);
-            Population.SMALL.settle(old);
-            Contents before = Contents.of(old, true);
+            MigrationDataSet.SMALL.populate(old);
+            ClusterContents before = ClusterContents.of(old, true);
             String configs = "kafka.admin.ConfigCommand";
             Path described = Files.writeString(
                     ours.node(1).config().dir().resolveSibling("described.txt"),
@@ -91,24 +91,24 @@ final class EarlierImportIT {
                                     "--entity-type",
                                     "clients"));
             kafka.stop();
-            var files = Moves.files(old);
+            var files = TransferSteps.files(old);
 
-            Moves.transfer("import", old, ours, "--described", described.toString());
+            TransferSteps.transfer("import", old, ours, "--described", described.toString());
             addScramListener(ours.node(1), scramPort);
-            Moves.start(ours);
+            TransferSteps.start(ours);
             before.assertSameIn(ours, true);
             logIn(scramPort);
-            assertEquals(files, Moves.files(old));
+            assertEquals(files, TransferSteps.files(old));
             kafka.start();
-            Moves.verify(old, ours, "--ignore-setting", "segment.bytes");
+            TransferSteps.verify(old, ours, "--ignore-setting", "segment.bytes");
             kafka.stop();
-            ImportIT.writeMore(ours, Population.SMALL);
-            Contents later = Contents.of(ours, true);
-            ours.nodes().reversed().forEach(node -> node.stop(Moves.PATIENCE));
+            ImportIT.writeMore(ours, MigrationDataSet.SMALL);
+            ClusterContents later = ClusterContents.of(ours, true);
+            ours.nodes().reversed().forEach(node -> node.stop(TransferSteps.TIMEOUT));
 
-            Moves.transfer("export", ours, back);
+            TransferSteps.transfer("export", ours, back);
             addScramListener(back.node(1), scramPort);
-            Moves.start(back);
+            TransferSteps.start(back);
             later.assertSameIn(back, true);
             logIn(scramPort);
         }
@@ -117,9 +117,9 @@ final class EarlierImportIT {
     @ParameterizedTest
     @CsvSource({"3.3.2, false", "3.9.1, true"})
     void kraftWithASeparateController(String version, boolean scram) throws Exception {
-        try (var old = Moves.ours(withController(Moves.spec("kraft-old", 2)));
+        try (var old = TransferSteps.odradek(withController(TransferSteps.spec("kraft-old", 2)));
                 var kafka = new EarlierKafka(version, old);
-                var ours = Moves.ours(withController(Moves.spec("kraft-ours", 2)))) {
+                var ours = TransferSteps.odradek(withController(TransferSteps.spec("kraft-ours", 2)))) {
             old.nodes()
                     .forEach(node -> kafka.tool(
                             "kafka.tools.StorageTool",
@@ -129,16 +129,16 @@ final class EarlierImportIT {
                             "-c",
                             node.config().file().toString()));
             kafka.start();
-            Contents.addAccess(old.admin(), scram);
+            ClusterContents.addAccess(old.admin(), scram);
             old.createTopic("deleted", 2, 2, Map.of("retention.ms", "1"));
             old.admin().deleteTopics(List.of("deleted")).all().get();
-            Population.SMALL.settle(old);
-            Contents before = Contents.of(old, scram);
+            MigrationDataSet.SMALL.populate(old);
+            ClusterContents before = ClusterContents.of(old, scram);
             kafka.stop();
-            Moves.transfer("import", old, ours);
-            Moves.start(ours);
+            TransferSteps.transfer("import", old, ours);
+            TransferSteps.start(ours);
             before.assertSameIn(ours, scram);
-            ImportIT.writeMore(ours, Population.SMALL);
+            ImportIT.writeMore(ours, MigrationDataSet.SMALL);
         }
     }
 
@@ -173,7 +173,7 @@ final class EarlierImportIT {
                         .all()
                         .get();
                 for (String codec : List.of("none", "gzip", "snappy", "lz4", "none")) {
-                    try (var producer = Population.producer(
+                    try (var producer = MigrationDataSet.producer(
                             cluster.bootstrap(),
                             Map.of("enable.idempotence", "false", "compression.type", codec, "batch.size", "500"))) {
                         for (int n = 0; n < 100; n++) {
@@ -186,7 +186,7 @@ final class EarlierImportIT {
                 }
             }
         }
-        Collection<String> rising = Contents.records(cluster, List.of(new TopicPartition("formats-rising", 0)));
+        Collection<String> rising = ClusterContents.records(cluster, List.of(new TopicPartition("formats-rising", 0)));
         assertEquals(1500, rising.size());
         assertTrue(rising.stream().filter(line -> line.contains(" -1 ")).count() >= 500, "format 0 has no timestamps");
     }

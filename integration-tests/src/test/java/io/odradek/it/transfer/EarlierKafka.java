@@ -2,7 +2,7 @@ package io.odradek.it.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
@@ -21,8 +21,8 @@ final class EarlierKafka implements AutoCloseable {
 
     private final Path libs;
     private final ProcessCluster cluster;
-    private final List<Background> brokers = new ArrayList<>();
-    private @Nullable Background zooKeeper;
+    private final List<BackgroundProcess> brokers = new ArrayList<>();
+    private @Nullable BackgroundProcess zooKeeper;
 
     EarlierKafka(String version, ProcessCluster cluster) {
         this.libs = Path.of("kafka-earlier/target", version).toAbsolutePath();
@@ -40,7 +40,7 @@ final class EarlierKafka implements AutoCloseable {
                 Files.createDirectories(home).resolve("zoo.cfg"),
                 "dataDir=%s\nclientPortAddress=127.0.0.1\nclientPort=%d\nadmin.enableServer=false\nforceSync=no\n"
                         .formatted(home, port));
-        zooKeeper = Background.start(
+        zooKeeper = BackgroundProcess.start(
                 java("org.apache.zookeeper.server.ZooKeeperServerMain", config.toString()),
                 home,
                 Map.of(),
@@ -57,7 +57,7 @@ final class EarlierKafka implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    private List<String> java(String... words) {
+    private List<String> java(String... arguments) {
         return Stream.concat(
                         Stream.of(
                                 "java",
@@ -68,28 +68,28 @@ final class EarlierKafka implements AutoCloseable {
                                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                                 "-cp",
                                 libs + "/*"),
-                        Stream.of(words))
+                        Stream.of(arguments))
                 .toList();
     }
 
-    String tool(String... words) {
-        return Command.of("env", java(words).toArray(String[]::new)).run().ok();
+    String tool(String... arguments) {
+        return Command.of("env", java(arguments).toArray(String[]::new)).run().ok();
     }
 
     void start() {
         for (NodeProcess node : cluster.nodes()) {
-            brokers.add(Background.start(
+            brokers.add(BackgroundProcess.start(
                     java("kafka.Kafka", node.config().file().toString()),
                     node.config().dir(),
                     Map.of(),
                     node.logFile()));
         }
-        Moves.awaitInSync(cluster);
+        TransferSteps.awaitInSync(cluster);
     }
 
     /** One after the other, separate controllers last. */
     void stop() {
-        brokers.reversed().forEach(Background::close);
+        brokers.reversed().forEach(BackgroundProcess::close);
         brokers.clear();
     }
 

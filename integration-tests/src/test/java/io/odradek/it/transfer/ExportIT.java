@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.migrate.Population;
+import io.odradek.it.migrate.MigrationDataSet;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.log.DumpLogCommand;
@@ -54,7 +54,7 @@ final class ExportIT {
                 ClusterSpec.combined("export", 1).with("transaction.state.log.num.partitions", "1"))) {
             cluster.createTopic("small", 1, 1, Map.of("delivery.delay.ms", "5"));
             cluster.createTopic("rolled", 1, 1, Map.of("segment.bytes", "1048576"));
-            try (var producer = Population.producer(cluster.bootstrap(), Map.of("transactional.id", "writer"))) {
+            try (var producer = MigrationDataSet.producer(cluster.bootstrap(), Map.of("transactional.id", "writer"))) {
                 producer.initTransactions();
                 for (int i = 0; i < 3; i++) {
                     producer.beginTransaction();
@@ -63,15 +63,15 @@ final class ExportIT {
                     producer.abortTransaction();
                 }
             }
-            try (var producer = Population.producer(cluster.bootstrap(), Map.of())) {
+            try (var producer = MigrationDataSet.producer(cluster.bootstrap(), Map.of())) {
                 for (int i = 0; i < RECORDS; i++) {
                     producer.send(new ProducerRecord<>("small", "record-" + i)).get();
                 }
             }
             cluster.killAll();
             copy(cluster.node(1).config().dataDir(), templates.resolve("killed"));
-            Moves.start(cluster);
-            Moves.stop(cluster);
+            TransferSteps.start(cluster);
+            TransferSteps.stop(cluster);
             copy(cluster.node(1).config().dataDir(), templates.resolve("stopped"));
         }
     }
@@ -89,7 +89,7 @@ final class ExportIT {
     }
 
     /** Returns the segment that has lost its unsynced end. */
-    private Path cutPower() throws IOException {
+    private Path simulatePowerLoss() throws IOException {
         copy(templates.resolve("killed"), original);
         Path segment = original.resolve("small-0/" + FIRST + ".log");
         halve(segment);
@@ -133,27 +133,27 @@ final class ExportIT {
     }
 
     @Test
-    void anExportAfterAPowerCutHasTheRecordsOfTheJournal() throws IOException {
-        Path segment = cutPower();
-        var before = Moves.files(original, true);
+    void exportAfterPowerLossIncludesTheJournalRecords() throws IOException {
+        Path segment = simulatePowerLoss();
+        var before = TransferSteps.files(original, true);
         export(0);
         assertEquals(RECORDS, dumpedRecords(exported.resolve(original.relativize(segment))));
-        assertEquals(before, Moves.files(original, true));
+        assertEquals(before, TransferSteps.files(original, true));
         export(0, "--commit");
-        assertEquals(Map.of(), Moves.files(original, true));
+        assertEquals(Map.of(), TransferSteps.files(original, true));
     }
 
     @Test
-    void aDumpAfterAPowerCutHasTheRecordsOfTheJournal() throws IOException {
-        Path segment = cutPower();
-        var before = Moves.files(original, true);
+    void dumpAfterPowerLossIncludesTheJournalRecords() throws IOException {
+        Path segment = simulatePowerLoss();
+        var before = TransferSteps.files(original, true);
         assertEquals(RECORDS, dumpedRecords(segment));
-        assertEquals(before, Moves.files(original, true));
+        assertEquals(before, TransferSteps.files(original, true));
     }
 
     @Test
     void aMissingJournalIsRefused() throws IOException {
-        cutPower();
+        simulatePowerLoss();
         Files.delete(original.resolve(".journal"));
         assertRefused("small-0", "the journal is missing");
     }
@@ -168,10 +168,10 @@ final class ExportIT {
         "delete, 00000000000000000004.log, offsets 4 to 5 are missing",
         "delete, partition.metadata, partition.metadata is missing"
     })
-    void aDamagedReplicaIsRefused(String harm, String name, String finding) throws IOException {
+    void corruptReplicaIsRefused(String fault, String name, String finding) throws IOException {
         copy(templates.resolve("stopped"), original);
         Path file = original.resolve("rolled-0").resolve(name);
-        switch (harm) {
+        switch (fault) {
             case "create" -> Files.createFile(file);
             case "delete" -> Files.delete(file);
             default -> halve(file);
@@ -180,7 +180,7 @@ final class ExportIT {
     }
 
     private void assertRefused(String partition, String finding) throws IOException {
-        var before = Moves.files(original, true);
+        var before = TransferSteps.files(original, true);
         String report = export(1);
         assertTrue(
                 Stream.of(partition + ": the replica on node 1", finding, "Start the old cluster")
@@ -189,12 +189,12 @@ final class ExportIT {
         assertFalse(Files.exists(exported));
         export(0, "--accept-loss");
         assertTrue(Files.exists(exported.resolve(partition)));
-        assertEquals(before, Moves.files(original, true));
+        assertEquals(before, TransferSteps.files(original, true));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {".txnindex", ".index"})
-    void aDamagedIndexIsRebuiltAndItsSegmentStillLinked(String suffix) throws IOException {
+    void corruptIndexIsRebuiltAndItsSegmentStillLinked(String suffix) throws IOException {
         copy(templates.resolve("stopped"), original);
         String segment = "rolled-0/" + FIRST;
         Path index = original.resolve(segment + suffix);

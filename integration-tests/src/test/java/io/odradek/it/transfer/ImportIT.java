@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
-import io.odradek.it.migrate.Population;
+import io.odradek.it.migrate.MigrationDataSet;
 import io.odradek.log.io.NioDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,91 +40,91 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 final class ImportIT {
 
     @Test
-    void whatIsExportedCanBeImportedAndClientsGoOn() throws Exception {
-        try (var first = ProcessCluster.start(Moves.spec("round-first", 1));
-                var between = Moves.ours(Moves.spec("round-between", 1));
-                var last = Moves.ours(Moves.spec("round-last", 1).with(ClusterSpec.Quorum.INITIAL))) {
-            Contents.addAccess(first.admin(), true);
-            Population.SMALL.settle(first);
-            Contents before = Contents.of(first, true);
-            assertTrue(Moves.step("export", first, between.node(1), "--survey")
+    void exportedClusterCanBeImportedAndClientsContinue() throws Exception {
+        try (var first = ProcessCluster.start(TransferSteps.spec("round-first", 1));
+                var between = TransferSteps.odradek(TransferSteps.spec("round-between", 1));
+                var last = TransferSteps.odradek(TransferSteps.spec("round-last", 1).with(ClusterSpec.Quorum.INITIAL))) {
+            ClusterContents.addAccess(first.admin(), true);
+            MigrationDataSet.SMALL.populate(first);
+            ClusterContents before = ClusterContents.of(first, true);
+            assertTrue(TransferSteps.step("export", first, between.node(1), "--survey")
                     .err()
                     .contains("is in use"));
-            Moves.stop(first);
-            var files = Moves.files(first);
-            Moves.transfer("export", first, between);
-            Moves.transfer("import", between, last);
-            Moves.start(last);
+            TransferSteps.stop(first);
+            var files = TransferSteps.files(first);
+            TransferSteps.transfer("export", first, between);
+            TransferSteps.transfer("import", between, last);
+            TransferSteps.start(last);
             before.assertSameIn(last, true);
-            writeMore(last, Population.SMALL);
-            assertEquals(files, Moves.files(first));
+            writeMore(last, MigrationDataSet.SMALL);
+            assertEquals(files, TransferSteps.files(first));
         }
     }
 
     @Test
     @EnabledIfSystemProperty(named = "it.import", matches = "true")
-    void apacheKafkaMovesInAndOutAgain() throws Exception {
-        try (var apache = ApacheKafka.start(Moves.spec("import-apache", 3)
+    void apacheKafkaIsImportedAndExportedAgain() throws Exception {
+        try (var apache = ApacheKafka.start(TransferSteps.spec("import-apache", 3)
                         .with("metadata.log.max.record.bytes.between.snapshots", "20000"));
-                var ours = Moves.ours(Moves.spec("import-ours", 3));
-                var back = Moves.apache(Moves.spec("import-back", 3).with(ClusterSpec.Quorum.INITIAL))) {
-            Contents.addAccess(apache.admin(), true);
-            Population.FULL.settle(apache);
+                var ours = TransferSteps.odradek(TransferSteps.spec("import-ours", 3));
+                var back = TransferSteps.apache(TransferSteps.spec("import-back", 3).with(ClusterSpec.Quorum.INITIAL))) {
+            ClusterContents.addAccess(apache.admin(), true);
+            MigrationDataSet.FULL.populate(apache);
             apache.admin()
                     .deleteRecords(Map.of(new TopicPartition("plain-0", 0), RecordsToDelete.beforeOffset(7)))
                     .all()
                     .get();
-            Contents before = Contents.of(apache, true);
-            Moves.stop(apache);
-            var files = Moves.files(apache);
+            ClusterContents before = ClusterContents.of(apache, true);
+            TransferSteps.stop(apache);
+            var files = TransferSteps.files(apache);
 
             ours.nodes()
                     .forEach(node ->
-                            Moves.step("import", apache, node, "--survey").ok());
+                            TransferSteps.step("import", apache, node, "--survey").ok());
             killWhileImporting(apache, ours.node(1));
-            Moves.transfer("import", apache, ours);
-            Moves.start(ours);
+            TransferSteps.transfer("import", apache, ours);
+            TransferSteps.start(ours);
             before.assertSameIn(ours, true);
-            assertEquals(files, Moves.files(apache));
-            Moves.start(apache);
-            Moves.verify(apache, ours);
-            Moves.stop(apache);
+            assertEquals(files, TransferSteps.files(apache));
+            TransferSteps.start(apache);
+            TransferSteps.verify(apache, ours);
+            TransferSteps.stop(apache);
 
-            files = Moves.files(apache);
-            writeMore(ours, Population.FULL);
-            Contents later = Contents.of(ours, true);
-            assertEquals(files, Moves.files(apache));
+            files = TransferSteps.files(apache);
+            writeMore(ours, MigrationDataSet.FULL);
+            ClusterContents later = ClusterContents.of(ours, true);
+            assertEquals(files, TransferSteps.files(apache));
             ours.nodes()
                     .forEach(node ->
-                            Moves.step("import", apache, node, "--commit").ok());
-            Moves.stop(ours);
+                            TransferSteps.step("import", apache, node, "--commit").ok());
+            TransferSteps.stop(ours);
 
-            files = Moves.files(ours);
-            Moves.transfer("export", ours, back);
-            Moves.start(back);
+            files = TransferSteps.files(ours);
+            TransferSteps.transfer("export", ours, back);
+            TransferSteps.start(back);
             later.assertSameIn(back, true);
-            assertEquals(files, Moves.files(ours));
-            Moves.start(ours);
-            Moves.verify(ours, back);
-            writeMore(back, Population.FULL);
+            assertEquals(files, TransferSteps.files(ours));
+            TransferSteps.start(ours);
+            TransferSteps.verify(ours, back);
+            writeMore(back, MigrationDataSet.FULL);
         }
     }
 
     @Test
     @EnabledIfSystemProperty(named = "it.import", matches = "true")
-    void killedUnderLoadItLosesNothingAndAnOpenTransactionGoesOn() throws Exception {
-        try (var apache = ApacheKafka.start(Moves.spec("killed-apache", 3)
+    void clusterKilledUnderLoadLosesNothingAndAnOpenTransactionContinues() throws Exception {
+        try (var apache = ApacheKafka.start(TransferSteps.spec("killed-apache", 3)
                         .with("broker.session.timeout.ms", "4000")
                         .with("broker.heartbeat.interval.ms", "500"));
-                var ours = Moves.ours(Moves.spec("killed-ours", 3));
-                var back = Moves.apache(Moves.spec("killed-back", 3))) {
+                var ours = TransferSteps.odradek(TransferSteps.spec("killed-ours", 3));
+                var back = TransferSteps.apache(TransferSteps.spec("killed-back", 3))) {
             apache.createTopic(
                     "busy", 3, 3, Map.of("min.insync.replicas", "2", "unclean.leader.election.enable", "true"));
             apache.createTopic("open", 1, 3, Map.of());
             String both = apache.bootstrap() + "," + ours.bootstrap();
             var open =
-                    Population.producer(both, Map.of("transactional.id", "open", "transaction.timeout.ms", "600000"));
-            var busy = Population.producer(both, Map.of("delivery.timeout.ms", "600000", "batch.size", "200"));
+                    MigrationDataSet.producer(both, Map.of("transactional.id", "open", "transaction.timeout.ms", "600000"));
+            var busy = MigrationDataSet.producer(both, Map.of("delivery.timeout.ms", "600000", "batch.size", "200"));
             try {
                 open.initTransactions();
                 open.beginTransaction();
@@ -136,10 +136,10 @@ final class ImportIT {
                 busy.flush();
                 send(busy, sent).get(4100).get();
                 apache.killAll();
-                var files = Moves.files(apache);
+                var files = TransferSteps.files(apache);
 
-                Moves.transfer("import", apache, ours);
-                Moves.start(ours);
+                TransferSteps.transfer("import", apache, ours);
+                TransferSteps.start(ours);
                 open.send(new ProducerRecord<>("open", "after")).get();
                 open.commitTransaction();
                 Set<String> acknowledged = new HashSet<>();
@@ -147,7 +147,7 @@ final class ImportIT {
                     RecordMetadata at = sent.get(n).get();
                     acknowledged.add("busy-%d@%d %d=v []".formatted(at.partition(), n / 3, n));
                 }
-                var read = Contents.records(
+                var read = ClusterContents.records(
                         ours,
                         IntStream.range(0, 3)
                                 .mapToObj(p -> new TopicPartition("busy", p))
@@ -159,19 +159,19 @@ final class ImportIT {
                                 .collect(Collectors.toSet()));
                 Await.until(
                         "the transaction is whole",
-                        Moves.PATIENCE,
-                        () -> Contents.records(ours, List.of(new TopicPartition("open", 0)))
+                        TransferSteps.TIMEOUT,
+                        () -> ClusterContents.records(ours, List.of(new TopicPartition("open", 0)))
                                         .size()
                                 == 2);
-                assertEquals(files, Moves.files(apache));
+                assertEquals(files, TransferSteps.files(apache));
             } finally {
                 open.close(Duration.ZERO);
                 busy.close(Duration.ZERO);
             }
-            Contents later = Contents.of(ours, false);
+            ClusterContents later = ClusterContents.of(ours, false);
             ours.killAll();
-            Moves.transfer("export", ours, back);
-            Moves.start(back);
+            TransferSteps.transfer("export", ours, back);
+            TransferSteps.start(back);
             later.assertSameIn(back, false);
         }
     }
@@ -186,11 +186,11 @@ final class ImportIT {
 
     /** kill -9, each time a little later. */
     private static void killWhileImporting(ProcessCluster from, NodeProcess node) throws Exception {
-        List<String> line = Moves.arguments("import", from, node);
+        List<String> line = TransferSteps.arguments("import", from, node);
         line.addFirst(Distribution.underTest().script("kafka-storage.sh").toString());
         Path data = node.config().dataDir();
         for (int entries : List.of(2, 40, 80)) {
-            try (var running = Background.start(
+            try (var running = BackgroundProcess.start(
                     line, node.config().dir(), Map.of(), node.config().dir().resolve("import.log"))) {
                 while (running.isAlive() && new NioDisk().list(data).size() < entries) {
                     Thread.sleep(1);
@@ -200,18 +200,18 @@ final class ImportIT {
             }
         }
         node.start();
-        assertNotEquals(0, node.waitForExit(Moves.PATIENCE));
+        assertNotEquals(0, node.waitForExit(TransferSteps.TIMEOUT));
         assertTrue(node.logTail().contains("did not come to its end"), node::logTail);
     }
 
     /** A producer id that is given out twice would have these taken for duplicates, or refused. */
-    static void writeMore(ProcessCluster cluster, Population population) throws Exception {
-        List<TopicPartition> firsts = population.all().stream()
+    static void writeMore(ProcessCluster cluster, MigrationDataSet dataSet) throws Exception {
+        List<TopicPartition> firsts = dataSet.all().stream()
                 .map(topic -> new TopicPartition(topic.name(), 0))
                 .toList();
         String key = UUID.randomUUID().toString();
-        try (var known = Population.producer(cluster.bootstrap(), Map.of("transactional.id", "population"));
-                var fresh = Population.producer(cluster.bootstrap(), Map.of())) {
+        try (var known = MigrationDataSet.producer(cluster.bootstrap(), Map.of("transactional.id", "population"));
+                var fresh = MigrationDataSet.producer(cluster.bootstrap(), Map.of())) {
             known.initTransactions();
             known.beginTransaction();
             for (TopicPartition at : firsts) {
@@ -222,8 +222,8 @@ final class ImportIT {
         }
         Await.until(
                 "the new records are there",
-                Moves.PATIENCE,
-                () -> Contents.records(cluster, firsts).stream()
+                TransferSteps.TIMEOUT,
+                () -> ClusterContents.records(cluster, firsts).stream()
                                 .filter(line -> line.contains(key))
                                 .count()
                         == 2L * firsts.size());

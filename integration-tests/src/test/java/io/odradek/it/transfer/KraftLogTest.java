@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.controller.StoppedController;
+import io.odradek.controller.OfflineMetadataReader;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.segment.SegmentFiles;
-import io.odradek.tools.cli.Failure;
-import io.odradek.tools.transfer.kraft.KraftLog;
-import io.odradek.tools.transfer.kraft.KraftSnapshot;
-import io.odradek.tools.transfer.plan.Records;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.transfer.kraft.KraftLogReader;
+import io.odradek.tools.transfer.kraft.KraftSnapshotWriter;
+import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.codec.Message;
 import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.metadata.DelegationTokenRecord;
@@ -39,11 +39,11 @@ final class KraftLogTest {
 
     private static final KraftBeginTransaction BEGIN = new KraftBeginTransaction(null);
 
-    private final Path folder;
+    private final Path directory;
     private long offset;
 
-    KraftLogTest(@TempDir Path folder) {
-        this.folder = folder;
+    KraftLogTest(@TempDir Path directory) {
+        this.directory = directory;
     }
 
     private ByteBuffer batch(int type, Message message) {
@@ -58,28 +58,28 @@ final class KraftLogTest {
     }
 
     private ByteBuffer set(String key) {
-        return batch(KraftConfig.TYPE, new KraftConfig((byte) Records.BROKER, "", key, "1"));
+        return batch(KraftConfig.TYPE, new KraftConfig((byte) MetadataRecordFactory.BROKER, "", key, "1"));
     }
 
     private List<MetadataRecord> read() throws IOException {
-        return KraftLog.read(new NioDisk(), folder, new StoppedController()).getRecordsList();
+        return KraftLogReader.read(new NioDisk(), directory, new OfflineMetadataReader()).getRecordsList();
     }
 
     private List<String> keys(ByteBuffer... batches) throws IOException {
-        try (DiskFile file = new NioDisk().open(SegmentFiles.of(folder, 0, SegmentFiles.LOG), Disk.Mode.CREATE)) {
+        try (DiskFile file = new NioDisk().open(SegmentFiles.of(directory, 0, SegmentFiles.LOG), Disk.Mode.CREATE)) {
             file.write(batches, 0);
         }
         return read().stream().map(record -> record.getConfig().getKey()).toList();
     }
 
-    private void refuses(String why, ByteBuffer... batches) {
-        String said =
-                String.valueOf(assertThrows(Failure.class, () -> keys(batches)).getMessage());
-        assertTrue(said.contains(why), said);
+    private void assertRefused(String reason, ByteBuffer... batches) {
+        String message =
+                String.valueOf(assertThrows(CommandException.class, () -> keys(batches)).getMessage());
+        assertTrue(message.contains(reason), message);
     }
 
     @Test
-    void onlyATransactionThatEndedCounts() throws IOException {
+    void onlyACompletedTransactionIsApplied() throws IOException {
         assertEquals(
                 List.of("ended"),
                 keys(
@@ -94,28 +94,28 @@ final class KraftLogTest {
     }
 
     @Test
-    void aTornEndIsLeftOut() throws IOException {
+    void tornWriteAtTheEndIsIgnored() throws IOException {
         assertEquals(List.of("a"), keys(set("a"), set("b").limit(65)));
     }
 
     @Test
-    void damageInTheMiddleIsRefused() {
-        refuses("damaged at position 0", set("a").putInt(8, 1 << 30), set("b"));
+    void corruptionInTheMiddleIsRefused() {
+        assertRefused("damaged at position 0", set("a").putInt(8, 1 << 30), set("b"));
     }
 
     @Test
-    void soIsAMissingSnapshot() {
+    void missingSnapshotIsRefused() {
         offset = 5;
-        refuses("offsets 0 to 4", set("a"));
+        assertRefused("offsets 0 to 4", set("a"));
     }
 
     @Test
-    void soIsARecordOfALaterRelease() {
-        refuses("unknown type 99", batch(99, BEGIN));
+    void recordOfALaterReleaseIsRefused() {
+        assertRefused("unknown type 99", batch(99, BEGIN));
     }
 
     @Test
-    void settingsOfGroupsAndTokensComeBackAsTheyWent() throws IOException {
+    void groupConfigsAndDelegationTokensRoundTrip() throws IOException {
         var token = DelegationTokenRecord.newBuilder()
                 .setOwner("User:a")
                 .setRequester("User:b")
@@ -125,21 +125,21 @@ final class KraftLogTest {
                 .setExpiryMs(2)
                 .build();
         List<MetadataRecord> records = List.of(
-                Records.config(Records.BROKER, "32/a/group", "consumer.session.timeout.ms", "50000"),
-                Records.config(
-                        Records.BROKER,
+                MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "32/a/group", "consumer.session.timeout.ms", "50000"),
+                MetadataRecordFactory.config(
+                        MetadataRecordFactory.BROKER,
                         "delegation-token/id",
                         "token",
                         Base64.getEncoder().encodeToString(token.toByteArray())));
-        KraftSnapshot.write(new NioDisk(), folder, records, null);
+        KraftSnapshotWriter.write(new NioDisk(), directory, records, null);
         assertEquals(records, read());
     }
 
     @Test
     void theSecurityLevelIsNotExported() throws IOException {
-        KraftSnapshot.write(
-                new NioDisk(), folder, List.of(feature("group.version"), feature("security.version")), null);
-        try (var files = Files.list(folder)) {
+        KraftSnapshotWriter.write(
+                new NioDisk(), directory, List.of(feature("group.version"), feature("security.version")), null);
+        try (var files = Files.list(directory)) {
             String bytes = Files.readString(files.findFirst().orElseThrow(), StandardCharsets.ISO_8859_1);
             assertTrue(bytes.contains("group.version"));
             assertFalse(bytes.contains("security.version"));

@@ -34,7 +34,7 @@ final class LargeImportIT {
             apache.createTopic("large", PARTITIONS, 1, Map.of());
             write(apache, all / 10);
             measure(apache, all / 10);
-            Moves.start(apache);
+            TransferSteps.start(apache);
             write(apache, all - all / 10);
             measure(apache, all);
             ProcessCluster.wipe(apache.node(1));
@@ -50,11 +50,11 @@ final class LargeImportIT {
                 var _ = producer.send(new ProducerRecord<>("large", (int) (n / 5 % PARTITIONS), null, value));
             }
         }
-        Moves.stop(cluster);
+        TransferSteps.stop(cluster);
     }
 
     private static void measure(ProcessCluster apache, long records) throws Exception {
-        try (var ours = Moves.ours(ApacheKafka.spec("large-ours", 1))) {
+        try (var ours = TransferSteps.odradek(ApacheKafka.spec("large-ours", 1))) {
             // Takes the original out of the page cache.
             Command.of(
                             "find",
@@ -83,7 +83,7 @@ final class LargeImportIT {
                     .within(Duration.ofSeconds(20))
                     .run();
             System.out.println(result.ok() + result.err());
-            Moves.start(ours);
+            TransferSteps.start(ours);
             try (var consumer = new KafkaConsumer<>(
                     ours.client(Map.of()), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
                 var ends = consumer.endOffsets(IntStream.range(0, PARTITIONS)
@@ -96,7 +96,7 @@ final class LargeImportIT {
                     consumer.seek(partition, end / 2);
                     assertEquals(
                             end / 2,
-                            consumer.poll(Moves.PATIENCE)
+                            consumer.poll(TransferSteps.TIMEOUT)
                                     .records(partition)
                                     .getFirst()
                                     .offset());

@@ -7,7 +7,7 @@ import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.migrate.Population;
+import io.odradek.it.migrate.MigrationDataSet;
 import io.odradek.it.queue.ShareAdmin;
 import java.time.Duration;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ final class ShareGroupExportIT {
     private static final TopicPartition FIRST = new TopicPartition("jobs", 0);
 
     private static ClusterSpec spec(String name) {
-        return Moves.spec(name, 2)
+        return TransferSteps.spec(name, 2)
                 .with("offsets.topic.num.partitions", "2")
                 .with("share.coordinator.state.topic.num.partitions", "2")
                 .with("share.coordinator.state.topic.replication.factor", "2")
@@ -43,7 +43,7 @@ final class ShareGroupExportIT {
     @Test
     void groupsKeepTheirProgressReadEveryPartitionAndCanBeReset() throws Exception {
         try (var ours = ProcessCluster.start(spec("shares-ours"));
-                var apache = Moves.apache(spec("shares-apache"))) {
+                var apache = TransferSteps.apache(spec("shares-apache"))) {
             ours.createTopic("jobs", 2, 2, Map.of());
             produce(ours, 0, "a", "b", "c");
             for (String group : List.of("busy", "unfetched", "reset")) {
@@ -61,9 +61,9 @@ final class ShareGroupExportIT {
             for (int i = 0; i < 5; i++) {
                 reset(ours, "reset", 3);
             }
-            Moves.stop(ours);
-            Moves.transfer("export", ours, apache);
-            Moves.start(apache);
+            TransferSteps.stop(ours);
+            TransferSteps.transfer("export", ours, apache);
+            TransferSteps.start(apache);
 
             assertAll(
                     () -> assertReads(apache, "busy", "a", "d", "e"),
@@ -78,7 +78,7 @@ final class ShareGroupExportIT {
     private static void acceptAllButTheFirstAtTheirThirdDelivery(ProcessCluster cluster) {
         Set<String> accepted = new HashSet<>();
         try (var consumer = consumer(cluster, "busy", "explicit")) {
-            Await.until("two records are accepted", Moves.PATIENCE, () -> {
+            Await.until("two records are accepted", TransferSteps.TIMEOUT, () -> {
                 for (var record : consumer.poll(Duration.ofMillis(200))) {
                     boolean accept =
                             record.offset() > 0 && record.deliveryCount().orElseThrow() >= 3;
@@ -122,7 +122,7 @@ final class ShareGroupExportIT {
     }
 
     private static void produce(ProcessCluster cluster, int partition, String... values) throws Exception {
-        try (var producer = Population.producer(cluster.bootstrap(), Map.of())) {
+        try (var producer = MigrationDataSet.producer(cluster.bootstrap(), Map.of())) {
             for (String value : values) {
                 producer.send(new ProducerRecord<>("jobs", partition, null, value))
                         .get();

@@ -43,25 +43,25 @@ record StoppedBroker(Path home, int id) {
                     "version=0\ncluster.id=old\nbroker.id=" + id);
         }
         Files.writeString(broker.from(), "log.dirs=%s/a, %<s/b".formatted(broker.old()));
-        broker.becomes(broker.fresh());
+        broker.writeTargetConfig(broker.target());
         return broker;
     }
 
-    void becomes(Path fresh) throws IOException {
+    void writeTargetConfig(Path target) throws IOException {
         Files.writeString(config(), """
                 process.roles=broker,controller
                 node.id=%d
                 listeners=CONTROLLER://127.0.0.1:909%<d
                 controller.listener.names=CONTROLLER
                 log.dirs=%s/a,%<s/b
-                """.formatted(id, fresh));
+                """.formatted(id, target));
     }
 
     Path old() {
         return home.resolve("old");
     }
 
-    Path fresh() {
+    Path target() {
         return home.resolve("new");
     }
 
@@ -100,9 +100,9 @@ record StoppedBroker(Path home, int id) {
         return bytes.putInt(12, (int) sum.getValue()).flip();
     }
 
-    /** @param folder as {@code a/topic-0} */
-    Path append(String folder, long base, ByteBuffer... entries) throws IOException {
-        Path path = SegmentFiles.of(Files.createDirectories(old().resolve(folder)), base, SegmentFiles.LOG);
+    /** @param partitionDir as {@code a/topic-0} */
+    Path append(String partitionDir, long base, ByteBuffer... entries) throws IOException {
+        Path path = SegmentFiles.of(Files.createDirectories(old().resolve(partitionDir)), base, SegmentFiles.LOG);
         try (DiskFile file = new NioDisk().open(path, Disk.Mode.CREATE)) {
             file.write(entries, file.size());
         }
@@ -120,8 +120,8 @@ record StoppedBroker(Path home, int id) {
 
     /** The exit status, and all that was said. */
     String run(String... more) {
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said);
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output);
         return Launcher.run(
                         new StorageCommand(),
                         out,
@@ -131,17 +131,17 @@ record StoppedBroker(Path home, int id) {
                                                 "import", "--from", from().toString(), "--config", config().toString()),
                                         Stream.of(more))
                                 .toArray(String[]::new))
-                + " " + said;
+                + " " + output;
     }
 
     /** As by a broker that has lost all its checkpoints. */
-    PartitionLog open(String folder) throws IOException {
-        return PartitionLog.open(DISK, fresh().resolve(folder), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+    PartitionLog open(String partitionDir) throws IOException {
+        return PartitionLog.open(DISK, target().resolve(partitionDir), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
     }
 
     /** Each record as its offset and value. */
-    String imported(String folder) throws IOException {
-        PartitionLog log = open(folder);
+    String imported(String partitionDir) throws IOException {
+        PartitionLog log = open(partitionDir);
         List<String> records = new ArrayList<>();
         for (long at = log.logStartOffset();
                 log.read(at, 1, Long.MAX_VALUE, true) instanceof LogSlice slice;

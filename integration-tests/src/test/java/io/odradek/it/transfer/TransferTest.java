@@ -20,9 +20,9 @@ import io.odradek.log.partition.Cleaning;
 import io.odradek.log.partition.CleaningStep;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.tools.transfer.NewNode;
-import io.odradek.tools.transfer.Transfer;
-import io.odradek.tools.transfer.plan.Records;
+import io.odradek.tools.transfer.TargetNode;
+import io.odradek.tools.transfer.NodeTransfer;
+import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.io.IOException;
@@ -53,19 +53,19 @@ final class TransferTest {
         this.one = StoppedBroker.in(root, 1);
     }
 
-    private static void says(String answer, int status, String... parts) {
-        assertTrue(answer.startsWith(status + " ") && Stream.of(parts).allMatch(answer::contains), answer);
+    private static void assertOutput(String output, int status, String... parts) {
+        assertTrue(output.startsWith(status + " ") && Stream.of(parts).allMatch(output::contains), output);
     }
 
     private void importAll(StoppedBroker... brokers) {
         for (String step : List.of("--survey", "--nodes=1")) {
-            Stream.of(brokers).forEach(broker -> says(broker.run("--inventories=" + root, step), 0));
+            Stream.of(brokers).forEach(broker -> assertOutput(broker.run("--inventories=" + root, step), 0));
         }
     }
 
     private List<MetadataRecord> metadata() throws IOException {
         return MetadataBatch.parseFrom(
-                        TransferFiles.read(new NioDisk(), one.fresh().resolve("a/initial-metadata"))
+                        TransferFiles.read(new NioDisk(), one.target().resolve("a/initial-metadata"))
                                 .orElseThrow())
                 .getRecordsList();
     }
@@ -77,35 +77,35 @@ final class TransferTest {
     }
 
     @Test
-    void neitherSideSeesWhatTheOtherDoesToALinkedSegment() throws IOException {
+    void writesToALinkedSegmentAreInvisibleToTheOtherSide() throws IOException {
         Path segment = one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "b"));
         importAll(one);
-        assertTrue(Files.isSameFile(segment, one.fresh().resolve(one.old().relativize(segment))));
+        assertTrue(Files.isSameFile(segment, one.target().resolve(one.old().relativize(segment))));
         one.append(T, 0, batch(2, 0, "theirs"));
         assertEquals("0a 1b", one.imported(T));
 
-        var original = Moves.files(one.old(), true);
+        var original = TransferSteps.files(one.old(), true);
         PartitionLog log = one.open(T);
         log.truncateTo(1);
         log.appendAsFollower(batch(1, 1, "ours, and longer"), 0);
         log.close(true);
         assertEquals("0a 1ours, and longer", one.imported(T));
-        assertEquals(original, Moves.files(one.old(), true));
+        assertEquals(original, TransferSteps.files(one.old(), true));
 
-        says(one.run("--commit"), 1, "was written to after the import");
-        assertEquals(original, Moves.files(one.old(), true));
-        says(one.run("--commit", "--accept-loss"), 0);
-        assertEquals(Map.of(), Moves.files(one.old(), true));
+        assertOutput(one.run("--commit"), 1, "was written to after the import");
+        assertEquals(original, TransferSteps.files(one.old(), true));
+        assertOutput(one.run("--commit", "--accept-loss"), 0);
+        assertEquals(Map.of(), TransferSteps.files(one.old(), true));
     }
 
     @Test
-    void gapsOfApachesCompactionSurviveRecoveryAndOurs() throws IOException {
+    void compactionGapsSurviveRecoveryAndFurtherCompaction() throws IOException {
         one.append(T, 0);
         one.append(T, 2, batch(3, 0, "a"), batch(4, 0, "b"));
         one.append(T, 10, batch(12, 0, "a"));
         one.append(T, 20);
         one.closeCleanly();
-        var original = Moves.files(one.old(), true);
+        var original = TransferSteps.files(one.old(), true);
         importAll(one);
         assertEquals("3a 4b 12a", one.imported(T));
 
@@ -126,11 +126,11 @@ final class TransferTest {
         log.appendAsLeader(batch(0, 1, "c"), 1, 9000);
         log.close(true);
         assertEquals("4b 12a 20c", one.imported(T));
-        assertEquals(original, Moves.files(one.old(), true));
+        assertEquals(original, TransferSteps.files(one.old(), true));
     }
 
     @Test
-    void onlyAReplicaWithEverythingMayLeadAndTheOthersAreCutToIt() throws IOException {
+    void onlyACompleteReplicaMayLeadAndTheOthersAreTruncatedToIt() throws IOException {
         StoppedBroker two = StoppedBroker.in(root, 2);
         StoppedBroker three = StoppedBroker.in(root, 3);
         one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "x"), batch(2, 0, "y"), batch(3, 0, "z"));
@@ -150,7 +150,7 @@ final class TransferTest {
     }
 
     @Test
-    void withoutEpochsTheWatermarkTellsADeposedLeader() throws IOException {
+    void withoutEpochsTheHighWatermarkIdentifiesADeposedLeader() throws IOException {
         StoppedBroker two = StoppedBroker.in(root, 2);
         one.append(T, 0, message(0, "a"), message(1, "x"), message(2, "y"));
         one.checkpoint(CheckpointFile.HIGH_WATERMARKS, 1);
@@ -164,25 +164,25 @@ final class TransferTest {
         assertEquals(List.of(2), eligible());
         assertEquals(
                 FileTime.fromMillis(5000),
-                Files.getLastModifiedTime(two.fresh().resolve(two.old().relativize(segment))));
+                Files.getLastModifiedTime(two.target().resolve(two.old().relativize(segment))));
     }
 
     @Test
-    void withoutEpochsOrACleanStopReplicasThatContradictEachOtherAreRefused() throws IOException {
+    void divergentReplicasWithoutEpochsOrCleanShutdownAreRefused() throws IOException {
         StoppedBroker two = StoppedBroker.in(root, 2);
         one.append(T, 0, message(0, "a"), message(1, "x"), message(2, "y"));
         two.append(T, 0, message(0, "a"), message(1, "b"));
-        Stream.of(one, two).forEach(broker -> says(broker.run("--inventories=" + root, "--survey"), 0));
-        says(one.run("--inventories=" + root, "--nodes=1,2"), 1, "cannot tell which");
+        Stream.of(one, two).forEach(broker -> assertOutput(broker.run("--inventories=" + root, "--survey"), 0));
+        assertOutput(one.run("--inventories=" + root, "--nodes=1,2"), 1, "cannot tell which");
     }
 
     @Test
-    void committedRecordsThatNobodyHasAreNotGivenUpUnasked() throws IOException {
+    void lossOfCommittedRecordsNeedsAcceptLoss() throws IOException {
         one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "b").put(65, (byte) 9), batch(2, 0, "c"));
         one.checkpoint(CheckpointFile.HIGH_WATERMARKS, 3);
-        says(one.run("--nodes=1"), 1, "committed up to offset 3, but the best replica ends at 1");
-        assertFalse(Files.exists(one.fresh()));
-        says(one.run("--nodes=1", "--accept-loss"), 0);
+        assertOutput(one.run("--nodes=1"), 1, "committed up to offset 3, but the best replica ends at 1");
+        assertFalse(Files.exists(one.target()));
+        assertOutput(one.run("--nodes=1", "--accept-loss"), 0);
         assertEquals("0a", one.imported(T));
     }
 
@@ -198,8 +198,8 @@ final class TransferTest {
                 Quota configs for the default user-principal, client-id 'till' are producer_byte_rate=1.0E7, request_percentage=20.0
                 SCRAM credential configs for user-principal 'anna' are SCRAM-SHA-256=iterations=4096, SCRAM-SHA-512=iterations=8192
                 """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
-        var before = Moves.files(root, true);
-        says(
+        var before = TransferSteps.files(root, true);
+        assertOutput(
                 one.run("--described=" + saved, "--dry-run"),
                 0,
                 "cleanup.policy=compact,delete,message.timestamp.after.max.ms=5,message.timestamp.before.max.ms=5",
@@ -207,56 +207,56 @@ final class TransferTest {
                 "message.format.version of topic t: there is no such",
                 "SCRAM user anna",
                 "gone-0.0123-delete");
-        assertEquals(before, Moves.files(root, true));
+        assertEquals(before, TransferSteps.files(root, true));
 
         one.append("b/t-1", 0, batch(0, 0, "a"));
-        says(one.run("--described=" + saved), 1, "t-1: node 1 has more");
-        says(
+        assertOutput(one.run("--described=" + saved), 1, "t-1: node 1 has more");
+        assertOutput(
                 one.run("--described=" + Files.writeString(saved, "\nError while executing topic command")),
                 1,
                 "saved, line 2");
     }
 
     @Test
-    void whatTheOldServerPropertiesPromisedIsNotDroppedSilently() throws IOException {
+    void oldServerPropertiesAreNotDroppedSilently() throws IOException {
         Files.writeString(one.from(), "\nmin.insync.replicas=2\nlog.retention.hours=-1", StandardOpenOption.APPEND);
-        says(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");
-        assertTrue(metadata().contains(Records.config(Records.BROKER, "", "min.insync.replicas", "2")));
+        assertOutput(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");
+        assertTrue(metadata().contains(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "", "min.insync.replicas", "2")));
     }
 
     @Test
-    void mistakesAreNamed() throws IOException {
+    void usageErrorsAreExplained() throws IOException {
         one.append(T, 0, batch(0, 0, "a"));
-        says(one.run(), 1, "--described", "--nodes");
-        says(one.run("--nodes=1, 2"), 1, "nodes [2] are missing");
-        says(one.run("--commit"), 1, "holds no finished import");
+        assertOutput(one.run(), 1, "--described", "--nodes");
+        assertOutput(one.run("--nodes=1, 2"), 1, "nodes [2] are missing");
+        assertOutput(one.run("--commit"), 1, "holds no finished import");
         importAll(one);
-        says(one.run("--nodes=1"), 0, "was already imported");
+        assertOutput(one.run("--nodes=1"), 0, "was already imported");
         one.append(T, 0, batch(1, 0, "b"));
-        says(one.run("--nodes=1", "--inventories=" + root), 1, "no inventory of node 1 as it is now");
-        says(one.run("--nodes=1"), 1, "an earlier import");
+        assertOutput(one.run("--nodes=1", "--inventories=" + root), 1, "no inventory of node 1 as it is now");
+        assertOutput(one.run("--nodes=1"), 1, "an earlier import");
         Files.writeString(root.resolve("node-1.inventory"), "\n", StandardOpenOption.APPEND);
-        says(one.run("--inventories=" + root), 1, "node-1.inventory is damaged");
-        one.becomes(Files.createSymbolicLink(root.resolve("link"), one.old()));
-        says(one.run("--nodes=1"), 1, "are the same");
-        one.becomes(StoppedBroker.in(root, 2).old());
-        says(one.run("--nodes=1"), 1, "is not empty");
+        assertOutput(one.run("--inventories=" + root), 1, "node-1.inventory is damaged");
+        one.writeTargetConfig(Files.createSymbolicLink(root.resolve("link"), one.old()));
+        assertOutput(one.run("--nodes=1"), 1, "are the same");
+        one.writeTargetConfig(StoppedBroker.in(root, 2).old());
+        assertOutput(one.run("--nodes=1"), 1, "is not empty");
     }
 
     @Test
-    void anotherFileSystemTakesACopy() throws IOException {
+    void anotherFileSystemNeedsACopy() throws IOException {
         Path memory = Path.of("/dev/shm");
         assumeTrue(Files.isWritable(memory) && !Files.getFileStore(memory).equals(Files.getFileStore(root)));
         Path other = Files.createTempDirectory(memory, "import");
         try {
-            Files.createSymbolicLink(one.fresh(), other);
+            Files.createSymbolicLink(one.target(), other);
             one.append(T, 0, batch(0, 0, "a"));
-            says(one.run("--nodes=1"), 1, "different file systems", "--copy");
-            says(one.run("--nodes=1", "--copy"), 0, "0 B linked");
+            assertOutput(one.run("--nodes=1"), 1, "different file systems", "--copy");
+            assertOutput(one.run("--nodes=1", "--copy"), 0, "0 B linked");
             assertEquals("0a", one.imported(T));
         } finally {
-            Files.delete(one.fresh());
-            Moves.delete(other);
+            Files.delete(one.target());
+            TransferSteps.delete(other);
         }
     }
 
@@ -266,65 +266,65 @@ final class TransferTest {
         one.append(T, 1, batch(1, 0, "b"), batch(2, 0, "torn").limit(65));
     }
 
-    private Transfer transfer(Disk disk) {
-        List<Path> fresh = List.of(one.fresh().resolve("a"), one.fresh().resolve("b"));
-        return new Transfer(
+    private NodeTransfer transfer(Disk disk) {
+        List<Path> fresh = List.of(one.target().resolve("a"), one.target().resolve("b"));
+        return new NodeTransfer(
                 disk,
-                new NewNode(
+                new TargetNode(
                         one.config(),
                         1,
                         true,
                         fresh,
                         fresh.getFirst(),
-                        new NewNode.Controller("CONTROLLER", "127.0.0.1", 9091, true),
+                        new TargetNode.Controller("CONTROLLER", "127.0.0.1", 9091, true),
                         false),
                 new PrintWriter(new StringWriter()));
     }
 
     private void importOn(Disk disk) throws Exception {
-        transfer(disk).run(one.from(), new Transfer.Cluster(null, List.of(1), List.of(), null), Set.of());
+        transfer(disk).run(one.from(), new NodeTransfer.ClusterOptions(null, List.of(1), List.of(), null), Set.of());
     }
 
     @Test
-    void killedAtEveryStepAnImportEndsRightAndLeavesTheOriginal() throws Exception {
+    void importKilledAtAnyStepCanBeRerunAndLeavesTheSourceIntact() throws Exception {
         fill();
-        var original = Moves.files(one.old(), true);
-        DyingDisk whole = DyingDisk.never();
+        var original = TransferSteps.files(one.old(), true);
+        CrashAtStepDisk whole = CrashAtStepDisk.never();
         importOn(whole);
-        var expected = Moves.files(one.fresh(), false);
+        var expected = TransferSteps.files(one.target(), false);
         for (int step = 0; step < whole.steps(); step++) {
-            Moves.delete(one.fresh());
-            DyingDisk dying = new DyingDisk(step);
-            assertThrows(Exception.class, () -> importOn(dying));
-            if (Files.exists(one.fresh().resolve("a/meta.properties"))) {
-                assertEquals(expected, Moves.files(one.fresh(), false), "a node would start after step " + step);
+            TransferSteps.delete(one.target());
+            CrashAtStepDisk crashing = new CrashAtStepDisk(step);
+            assertThrows(Exception.class, () -> importOn(crashing));
+            if (Files.exists(one.target().resolve("a/meta.properties"))) {
+                assertEquals(expected, TransferSteps.files(one.target(), false), "a node would start after step " + step);
             }
-            importOn(DyingDisk.never());
-            assertEquals(expected, Moves.files(one.fresh(), false), "step " + step);
-            assertEquals(original, Moves.files(one.old(), true), "step " + step);
+            importOn(CrashAtStepDisk.never());
+            assertEquals(expected, TransferSteps.files(one.target(), false), "step " + step);
+            assertEquals(original, TransferSteps.files(one.old(), true), "step " + step);
         }
         assertEquals("0a 1b", one.imported(T));
         System.out.println("import: killed at each of " + whole.steps() + " steps");
     }
 
     @Test
-    void killedAtEveryStepACommitEndsRightOrLeavesTheOriginal() throws Exception {
+    void commitKilledAtAnyStepCanBeRerunOrLeavesTheSourceIntact() throws Exception {
         fill();
-        importOn(DyingDisk.never());
-        DyingDisk whole = DyingDisk.never();
+        importOn(CrashAtStepDisk.never());
+        CrashAtStepDisk whole = CrashAtStepDisk.never();
         transfer(whole).commit(false);
         for (int step = 0; step < whole.steps(); step++) {
-            Moves.delete(one.home());
+            TransferSteps.delete(one.home());
             fill();
-            var original = Moves.files(one.old(), true);
-            importOn(DyingDisk.never());
-            DyingDisk dying = new DyingDisk(step);
-            assertThrows(IOException.class, () -> transfer(dying).commit(false));
+            var original = TransferSteps.files(one.old(), true);
+            importOn(CrashAtStepDisk.never());
+            CrashAtStepDisk crashing = new CrashAtStepDisk(step);
+            assertThrows(IOException.class, () -> transfer(crashing).commit(false));
             if (Files.exists(one.old().resolve("a/meta.properties"))) {
-                assertEquals(original, Moves.files(one.old(), true), "step " + step);
+                assertEquals(original, TransferSteps.files(one.old(), true), "step " + step);
             }
-            transfer(DyingDisk.never()).commit(false);
-            assertEquals(Map.of(), Moves.files(one.old(), true), "step " + step);
+            transfer(CrashAtStepDisk.never()).commit(false);
+            assertEquals(Map.of(), TransferSteps.files(one.old(), true), "step " + step);
             assertEquals("0a 1b", one.imported(T));
         }
         System.out.println("commit: killed at each of " + whole.steps() + " steps");

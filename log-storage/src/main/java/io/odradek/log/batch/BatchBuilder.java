@@ -13,8 +13,8 @@ public final class BatchBuilder {
 
     private static final int MAX_BYTES = Integer.MAX_VALUE - 64;
 
-    private final Bytes records = new Bytes(512, MAX_BYTES);
-    private final Bytes record = new Bytes(256, MAX_BYTES);
+    private final BoundedByteArray records = new BoundedByteArray(512, MAX_BYTES);
+    private final BoundedByteArray record = new BoundedByteArray(256, MAX_BYTES);
     private long baseOffset;
     private int leaderEpoch = BatchFormat.NO_LEADER_EPOCH;
     private Compression compression = Compression.NONE;
@@ -130,9 +130,9 @@ public final class BatchBuilder {
     }
 
     public ByteBuffer build() {
-        Bytes out = new Bytes(BatchFormat.RECORDS + records.size(), MAX_BYTES);
+        BoundedByteArray out = new BoundedByteArray(BatchFormat.RECORDS + records.size(), MAX_BYTES);
         out.put(ByteBuffer.allocate(BatchFormat.RECORDS));
-        Codecs.pack(compression, records.view(), out);
+        Codecs.compress(compression, records.view(), out);
         ByteBuffer batch = out.view();
         int attributes = compression.id();
         attributes |= timestampType == TimestampType.LOG_APPEND_TIME ? BatchFormat.LOG_APPEND_TIME_BIT : 0;

@@ -6,7 +6,7 @@ import java.util.List;
  * What is wrong with a batch, in words for the producer.
  *
  * @param records the numbers of those that are to blame, if it is only some; {@link
- *     FaultyRecords#NAMED_MAX} at most
+ *     InvalidRecordFinder#MAX_REPORTED} at most
  */
 public record BatchProblem(RejectReason reason, String message, List<Integer> records) {
     public BatchProblem(RejectReason reason, String message) {

@@ -14,33 +14,33 @@ public final class BatchRewrite {
     private BatchRewrite() {}
 
     /**
-     * A copy with the records whose {@link RawRecords#index} is in {@code kept} (at least one),
+     * A copy with the records whose {@link RawRecordCursor#index} is in {@code retained} (at least one),
      * packed by the same codec.
      *
      * @param records of this batch, anywhere in it
      * @param horizonMs when its tombstones or its marker may go, put in the place of the base
      *     timestamp (KIP-534); ignored when the batch has one already. -1 for none
      */
-    public static ByteBuffer keeping(RecordBatchView batch, RawRecords records, BitSet kept, long horizonMs) {
+    public static ByteBuffer retainRecords(RecordBatchView batch, RawRecordCursor records, BitSet retained, long horizonMs) {
         boolean rebased = horizonMs >= 0 && !batch.hasDeleteHorizon();
-        Bytes plain = new Bytes(batch.sizeInBytes(), MAX_BYTES);
+        BoundedByteArray uncompressed = new BoundedByteArray(batch.sizeInBytes(), MAX_BYTES);
         long maxTimestamp = BatchFormat.NO_TIMESTAMP;
         int count = 0;
         records.rewind();
         while (records.next()) {
-            if (kept.get(records.index())) {
+            if (retained.get(records.index())) {
                 if (rebased) {
-                    records.copyTo(plain, horizonMs);
+                    records.copyTo(uncompressed, horizonMs);
                 } else {
-                    records.copyTo(plain);
+                    records.copyTo(uncompressed);
                 }
                 maxTimestamp = Math.max(maxTimestamp, records.timestamp());
                 count++;
             }
         }
-        Bytes out = new Bytes(BatchFormat.RECORDS + plain.size(), MAX_BYTES);
+        BoundedByteArray out = new BoundedByteArray(BatchFormat.RECORDS + uncompressed.size(), MAX_BYTES);
         out.put(header(batch));
-        Codecs.pack(batch.compression(), plain.view(), out);
+        Codecs.compress(batch.compression(), uncompressed.view(), out);
         ByteBuffer copy = out.view();
         if (rebased) {
             copy.putShort(BatchFormat.ATTRIBUTES, (short) (batch.attributes() | BatchFormat.DELETE_HORIZON_BIT));
@@ -49,37 +49,37 @@ public final class BatchRewrite {
         if (batch.timestampType() == TimestampType.CREATE_TIME) {
             copy.putLong(BatchFormat.MAX_TIMESTAMP, maxTimestamp);
         }
-        return sealed(copy, count);
+        return finish(copy, count);
     }
 
     /**
      * The header alone: it still says which offsets were there and what the producer's last
      * sequence number was, but opens no transaction.
      */
-    public static ByteBuffer emptied(RecordBatchView batch) {
-        ByteBuffer copy = bare(batch);
-        return sealed(copy, 0);
+    public static ByteBuffer emptyBatch(RecordBatchView batch) {
+        ByteBuffer copy = bareHeader(batch);
+        return finish(copy, 0);
     }
 
     /** A copy of a batch whose transaction was committed, which needs no marker any more. */
-    public static ByteBuffer committed(ByteBuffer batch) {
+    public static ByteBuffer withoutTransactionalFlag(ByteBuffer batch) {
         ByteBuffer copy =
                 ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
         copy.putShort(BatchFormat.ATTRIBUTES, (short)
                 (copy.getShort(BatchFormat.ATTRIBUTES) & ~BatchFormat.TRANSACTIONAL_BIT));
-        return sealed(copy, copy.getInt(BatchFormat.RECORD_COUNT));
+        return finish(copy, copy.getInt(BatchFormat.RECORD_COUNT));
     }
 
     /** The header alone, that says nothing but which offsets were there. */
-    public static ByteBuffer hole(RecordBatchView batch) {
-        ByteBuffer copy = bare(batch);
+    public static ByteBuffer offsetPlaceholder(RecordBatchView batch) {
+        ByteBuffer copy = bareHeader(batch);
         copy.putLong(BatchFormat.PRODUCER_ID, BatchFormat.NO_PRODUCER_ID);
         copy.putShort(BatchFormat.PRODUCER_EPOCH, BatchFormat.NO_PRODUCER_EPOCH);
         copy.putInt(BatchFormat.BASE_SEQUENCE, BatchFormat.NO_SEQUENCE);
-        return sealed(copy, 0);
+        return finish(copy, 0);
     }
 
-    private static ByteBuffer bare(RecordBatchView batch) {
+    private static ByteBuffer bareHeader(RecordBatchView batch) {
         ByteBuffer copy =
                 ByteBuffer.allocate(BatchFormat.RECORDS).put(header(batch)).flip();
         copy.putShort(BatchFormat.ATTRIBUTES, (short) (batch.attributes() & BatchFormat.LOG_APPEND_TIME_BIT));
@@ -90,7 +90,7 @@ public final class BatchRewrite {
         return batch.buffer().slice(batch.position(), BatchFormat.RECORDS);
     }
 
-    private static ByteBuffer sealed(ByteBuffer copy, int count) {
+    private static ByteBuffer finish(ByteBuffer copy, int count) {
         copy.putInt(BatchFormat.LENGTH, copy.limit() - BatchFormat.PREFIX);
         copy.putInt(BatchFormat.RECORD_COUNT, count);
         RecordBatchView view = new RecordBatchView().wrap(copy, 0);

@@ -30,7 +30,7 @@ public final class BatchValidator {
                             + "; send smaller batches or raise it for the topic");
         }
         if (problem == null) {
-            problem = checkSum(batch);
+            problem = checkCrc(batch);
         }
         if (problem == null) {
             problem = checkHeader(batch);
@@ -41,29 +41,29 @@ public final class BatchValidator {
         if (problem == null && !batch.isCompressed()) {
             problem = checkRecords(batch, rules);
         }
-        return problem == null ? stamp(batch, rules, nowMs) : problem;
+        return problem == null ? applyTimestamps(batch, rules, nowMs) : problem;
     }
 
     private @Nullable BatchProblem checkRecords(RecordBatchView batch, BatchRules rules) {
-        String wrong = scan.scan(batch);
-        if (wrong != null) {
-            return invalid("The record batch is inconsistent: " + wrong);
+        String inconsistency = scan.scan(batch);
+        if (inconsistency != null) {
+            return invalid("The record batch is inconsistent: " + inconsistency);
         }
-        return rules.keyRequired() && scan.keyless()
+        return rules.keyRequired() && scan.hasNullKey()
                 ? new BatchProblem(
                         RejectReason.INVALID_RECORD,
                         "A compacted topic does not take records without a key",
-                        FaultyRecords.in(batch, record -> record.key() == null))
+                        InvalidRecordFinder.find(batch, record -> record.key() == null))
                 : null;
     }
 
     /** Checks that a batch has arrived as it was sent, whatever it says. */
-    static @Nullable BatchProblem checkArrived(RecordBatchView batch, int available) {
+    static @Nullable BatchProblem checkIntegrity(RecordBatchView batch, int available) {
         BatchProblem problem = checkBytes(batch, available);
-        return problem == null ? checkSum(batch) : problem;
+        return problem == null ? checkCrc(batch) : problem;
     }
 
-    private static @Nullable BatchProblem checkSum(RecordBatchView batch) {
+    private static @Nullable BatchProblem checkCrc(RecordBatchView batch) {
         return batch.isCrcValid() ? null : corrupt("The checksum of the record batch does not fit its bytes");
     }
 
@@ -135,7 +135,7 @@ public final class BatchValidator {
         return null;
     }
 
-    private @Nullable BatchProblem stamp(RecordBatchView batch, BatchRules rules, long nowMs) {
+    private @Nullable BatchProblem applyTimestamps(RecordBatchView batch, BatchRules rules, long nowMs) {
         if (rules.timestampType() == TimestampType.LOG_APPEND_TIME) {
             batch.setMaxTimestamp(TimestampType.LOG_APPEND_TIME, nowMs);
             return null;
@@ -148,14 +148,14 @@ public final class BatchValidator {
         long max = batch.isCompressed() ? batch.maxTimestamp() : scan.maxTimestamp();
         long min = batch.isCompressed() ? batch.baseTimestamp() : scan.minTimestamp();
         if (rules.isTooOld(min, nowMs)) {
-            return outside(
+            return timestampOutOfRange(
                     batch,
                     record -> rules.isTooOld(record.timestamp(), nowMs),
                     "Timestamp %d is further from the broker's clock (%d) than message.timestamp.before.max.ms=%d"
                             .formatted(min, nowMs, rules.timestampBeforeMaxMs()));
         }
         if (rules.isTooNew(max, nowMs)) {
-            return outside(
+            return timestampOutOfRange(
                     batch,
                     record -> rules.isTooNew(record.timestamp(), nowMs),
                     "Timestamp %d is further from the broker's clock (%d) than message.timestamp.after.max.ms=%d"
@@ -168,11 +168,11 @@ public final class BatchValidator {
     }
 
     /** A compressed batch is not unpacked to name them. */
-    private static BatchProblem outside(RecordBatchView batch, Predicate<LogRecord> faulty, String message) {
+    private static BatchProblem timestampOutOfRange(RecordBatchView batch, Predicate<LogRecord> faulty, String message) {
         return new BatchProblem(
                 RejectReason.INVALID_TIMESTAMP,
                 message,
-                batch.isCompressed() ? List.of() : FaultyRecords.in(batch, faulty));
+                batch.isCompressed() ? List.of() : InvalidRecordFinder.find(batch, faulty));
     }
 
     private static BatchProblem corrupt(String message) {

@@ -25,32 +25,32 @@ final class Codecs {
     private static final int STEP = 16 * 1024;
 
     /** Whatever a caller allows: a megabyte can unpack to a gigabyte, and an array that grows is there twice for a moment. */
-    private static final long UNPACKED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+    private static final long MAX_DECOMPRESSED_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private Codecs() {}
 
     /**
-     * Unpacks {@code packed}; throws {@link MalformedRecordException} when it is damaged or yields
+     * Unpacks {@code compressed}; throws {@link MalformedRecordException} when it is damaged or yields
      * more than {@code maxBytes} or a quarter of the heap.
      */
-    static ByteBuffer unpack(Compression codec, ByteBuffer packed, int maxBytes) {
-        return unpack(codec, packed, maxBytes, true);
+    static ByteBuffer decompress(Compression codec, ByteBuffer compressed, int maxBytes) {
+        return decompress(codec, compressed, maxBytes, true);
     }
 
     /** The same for a compressed message of format 0 or 1. */
-    static ByteBuffer unpackOld(Compression codec, byte magic, ByteBuffer packed, int maxBytes) {
-        return unpack(codec, packed, maxBytes, magic != MessageFormat.MAGIC_V0);
+    static ByteBuffer decompressLegacy(Compression codec, byte magic, ByteBuffer compressed, int maxBytes) {
+        return decompress(codec, compressed, maxBytes, magic != MessageFormat.MAGIC_V0);
     }
 
-    private static ByteBuffer unpack(Compression codec, ByteBuffer packed, int allowed, boolean lz4DescriptorChecked) {
-        int maxBytes = (int) Math.min(allowed, UNPACKED_BYTES_MAX);
+    private static ByteBuffer decompress(Compression codec, ByteBuffer compressed, int allowed, boolean lz4DescriptorChecked) {
+        int maxBytes = (int) Math.min(allowed, MAX_DECOMPRESSED_BYTES);
         try {
             return switch (codec) {
-                case NONE -> packed.slice();
-                case SNAPPY -> SnappyFrames.unpack(packed, maxBytes);
-                case GZIP -> GzipFrames.unpack(packed, maxBytes);
-                case LZ4 -> Lz4Frames.unpack(packed, maxBytes, lz4DescriptorChecked);
-                case ZSTD -> drain(new ZstdInputStreamNoFinalizer(stream(packed)), packed, maxBytes);
+                case NONE -> compressed.slice();
+                case SNAPPY -> SnappyFrames.decompress(compressed, maxBytes);
+                case GZIP -> GzipFrames.decompress(compressed, maxBytes);
+                case LZ4 -> Lz4Frames.decompress(compressed, maxBytes, lz4DescriptorChecked);
+                case ZSTD -> drain(new ZstdInputStreamNoFinalizer(stream(compressed)), compressed, maxBytes);
             };
         } catch (IOException | DataFormatException | RuntimeException e) {
             if (e instanceof MalformedRecordException known) {
@@ -63,8 +63,8 @@ final class Codecs {
         }
     }
 
-    private static ByteBuffer drain(InputStream in, ByteBuffer packed, int maxBytes) throws IOException {
-        Bytes out = new Bytes(Math.max(256, packed.remaining() * 2), maxBytes);
+    private static ByteBuffer drain(InputStream in, ByteBuffer compressed, int maxBytes) throws IOException {
+        BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
         try (in) {
             while (true) {
                 if (out.size() == maxBytes) {
@@ -75,7 +75,7 @@ final class Codecs {
                     return out.view();
                 }
                 byte[] target = out.reserve(Math.min(STEP, maxBytes - out.size()));
-                int n = in.read(target, out.size(), out.room());
+                int n = in.read(target, out.size(), out.available());
                 if (n < 0) {
                     return out.view();
                 }
@@ -84,20 +84,20 @@ final class Codecs {
         }
     }
 
-    static void pack(Compression codec, ByteBuffer plain, Bytes out) {
-        pack(codec, codec.defaultLevel(), plain, out);
+    static void compress(Compression codec, ByteBuffer uncompressed, BoundedByteArray out) {
+        compress(codec, codec.defaultLevel(), uncompressed, out);
     }
 
     /** A level beyond what the codec knows means the nearest that it does. */
-    static void pack(Compression codec, int level, ByteBuffer plain, Bytes out) {
+    static void compress(Compression codec, int level, ByteBuffer uncompressed, BoundedByteArray out) {
         try {
             switch (codec) {
-                case NONE -> out.put(plain);
-                case SNAPPY -> SnappyFrames.pack(plain, out);
-                case GZIP -> copy(plain, new LeveledGzip(out, level));
+                case NONE -> out.put(uncompressed);
+                case SNAPPY -> SnappyFrames.compress(uncompressed, out);
+                case GZIP -> copy(uncompressed, new LeveledGzip(out, level));
                 case LZ4 ->
                     copy(
-                            plain,
+                            uncompressed,
                             new LZ4FrameOutputStream(
                                     out,
                                     LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB,
@@ -105,7 +105,7 @@ final class Codecs {
                                     lz4(level),
                                     XXHashFactory.fastestInstance().hash32(),
                                     LZ4FrameOutputStream.FLG.Bits.BLOCK_INDEPENDENCE));
-                case ZSTD -> copy(plain, new ZstdOutputStreamNoFinalizer(out, level));
+                case ZSTD -> copy(uncompressed, new ZstdOutputStreamNoFinalizer(out, level));
             }
         } catch (IOException e) {
             throw new IllegalStateException("writing to memory cannot fail", e);
@@ -127,19 +127,19 @@ final class Codecs {
         }
     }
 
-    private static void copy(ByteBuffer plain, OutputStream to) throws IOException {
+    private static void copy(ByteBuffer uncompressed, OutputStream to) throws IOException {
         try (to) {
-            to.write(plain.array(), plain.arrayOffset() + plain.position(), plain.remaining());
+            to.write(uncompressed.array(), uncompressed.arrayOffset() + uncompressed.position(), uncompressed.remaining());
         }
     }
 
-    private static InputStream stream(ByteBuffer packed) {
-        if (packed.hasArray()) {
+    private static InputStream stream(ByteBuffer compressed) {
+        if (compressed.hasArray()) {
             return new ByteArrayInputStream(
-                    packed.array(), packed.arrayOffset() + packed.position(), packed.remaining());
+                    compressed.array(), compressed.arrayOffset() + compressed.position(), compressed.remaining());
         }
-        byte[] copy = new byte[packed.remaining()];
-        packed.get(packed.position(), copy);
+        byte[] copy = new byte[compressed.remaining()];
+        compressed.get(compressed.position(), copy);
         return new ByteArrayInputStream(copy);
     }
 }

@@ -26,42 +26,42 @@ public final class DownConversion {
 
     private final CRC32 crc = new CRC32();
     private final byte magic;
-    private final int bytesMax;
-    private final Bytes out;
+    private final int maxBytes;
+    private final BoundedByteArray out;
 
-    private DownConversion(byte magic, int bytesMax, int sourceBytes) {
+    private DownConversion(byte magic, int maxBytes, int sourceBytes) {
         this.magic = magic;
-        this.bytesMax = bytesMax;
-        int likely = Math.min(bytesMax, sourceBytes + sourceBytes / 2);
-        this.out = new Bytes(Math.max(256, likely), Integer.MAX_VALUE - 64);
+        this.maxBytes = maxBytes;
+        int expectedBytes = Math.min(maxBytes, sourceBytes + sourceBytes / 2);
+        this.out = new BoundedByteArray(Math.max(256, expectedBytes), Integer.MAX_VALUE - 64);
     }
 
     /**
      * Converts whole batches, big-endian, from the record {@code fromOffset} on.
      *
      * @param magic 0 or 1
-     * @param bytesMax where the answer ends; its first message is in it however large
+     * @param maxBytes where the answer ends; its first message is in it however large
      */
     public static Converted convert(
-            ByteBuffer batches, long fromOffset, byte magic, int bytesMax, int unpackedBytesMax) {
-        DownConversion conversion = new DownConversion(magic, bytesMax, batches.remaining());
+            ByteBuffer batches, long fromOffset, byte magic, int maxBytes, int maxDecompressedBytes) {
+        DownConversion conversion = new DownConversion(magic, maxBytes, batches.remaining());
         BatchCursor cursor = new BatchCursor(batches);
         try {
-            boolean room = true;
-            while (room && cursor.next()) {
+            boolean hasSpace = true;
+            while (hasSpace && cursor.next()) {
                 RecordBatchView batch = cursor.view();
                 if (batch.magic() != BatchFormat.CURRENT_MAGIC || !batch.isCrcValid()) {
                     throw new MalformedRecordException("its checksum does not fit");
                 }
-                room = batch.isControl()
+                hasSpace = batch.isControl()
                         || batch.lastOffset() < fromOffset
-                        || conversion.add(batch, fromOffset, unpackedBytesMax);
+                        || conversion.add(batch, fromOffset, maxDecompressedBytes);
             }
             @Nullable
-            BatchProblem damage = cursor.isMalformed()
+            BatchProblem corruption = cursor.isMalformed()
                     ? new BatchProblem(RejectReason.CORRUPT, "a batch with an impossible size")
                     : null;
-            return new Converted(conversion.out.view(), damage);
+            return new Converted(conversion.out.view(), corruption);
         } catch (MalformedRecordException e) {
             return new Converted(
                     conversion.out.view(), new BatchProblem(e.reason(), cursor.view() + ": " + e.getMessage()));
@@ -69,25 +69,25 @@ public final class DownConversion {
     }
 
     /** False when there was no room for all of it. */
-    private boolean add(RecordBatchView batch, long from, int unpackedBytesMax) {
-        boolean stamped = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
-        RecordIterator records = new RecordIterator(batch, unpackedBytesMax);
+    private boolean add(RecordBatchView batch, long from, int maxDecompressedBytes) {
+        boolean logAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        RecordIterator records = new RecordIterator(batch, maxDecompressedBytes);
         while (records.hasNext()) {
             LogRecord record = records.next();
-            if (record.offset() >= from && !add(record, stamped)) {
+            if (record.offset() >= from && !add(record, logAppendTime)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean add(LogRecord record, boolean stamped) {
+    private boolean add(LogRecord record, boolean logAppendTime) {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();
         long bytes = MessageFormat.emptyEntryBytes(magic)
                 + (key == null ? 0L : key.remaining())
                 + (value == null ? 0L : value.remaining());
-        if (bytes > bytesMax - (long) out.size() && out.size() > 0) {
+        if (bytes > maxBytes - (long) out.size() && out.size() > 0) {
             return false;
         }
         int size = Math.toIntExact(bytes);
@@ -100,7 +100,7 @@ public final class DownConversion {
         if (magic == MessageFormat.MAGIC_V0) {
             entry.put((byte) 0);
         } else {
-            entry.put(stamped ? (byte) MessageFormat.LOG_APPEND_TIME_BIT : 0);
+            entry.put(logAppendTime ? (byte) MessageFormat.LOG_APPEND_TIME_BIT : 0);
             entry.putLong(record.timestamp());
         }
         put(entry, key);

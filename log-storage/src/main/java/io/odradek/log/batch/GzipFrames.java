@@ -21,7 +21,7 @@ final class GzipFrames {
     private static final int RESERVED = 0xe0;
 
     /** Time, flags of the compressor, system: nothing that matters here. */
-    private static final int ABOUT_THE_FILE = 6;
+    private static final int IGNORED_HEADER_BYTES = 6;
 
     /** An empty member. */
     private static final int MEMBER_BYTES_MIN = 20;
@@ -31,17 +31,17 @@ final class GzipFrames {
     private final Inflater inflater = new Inflater(true);
     private final CRC32 crc = new CRC32();
     private final ByteBuffer in;
-    private final Bytes out;
+    private final BoundedByteArray out;
 
-    private GzipFrames(ByteBuffer packed, Bytes out) {
-        this.in = packed.slice().order(ByteOrder.LITTLE_ENDIAN);
+    private GzipFrames(ByteBuffer compressed, BoundedByteArray out) {
+        this.in = compressed.slice().order(ByteOrder.LITTLE_ENDIAN);
         this.out = out;
     }
 
     /** What follows a member and is none is let pass, as the JDK's stream does. */
-    static ByteBuffer unpack(ByteBuffer packed, int maxBytes) throws DataFormatException {
-        Bytes out = new Bytes(Math.max(256, packed.remaining() * 2), maxBytes);
-        GzipFrames frames = new GzipFrames(packed, out);
+    static ByteBuffer decompress(ByteBuffer compressed, int maxBytes) throws DataFormatException {
+        BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
+        GzipFrames frames = new GzipFrames(compressed, out);
         try {
             do {
                 frames.member();
@@ -76,7 +76,7 @@ final class GzipFrames {
             throw new MalformedRecordException("a gzip member without its magic number");
         }
         int flags = in.get(start + 3);
-        in.position(start + 4 + ABOUT_THE_FILE);
+        in.position(start + 4 + IGNORED_HEADER_BYTES);
         if ((flags & RESERVED) != 0) {
             throw new MalformedRecordException("a gzip member with unknown flags");
         }
@@ -106,13 +106,13 @@ final class GzipFrames {
     }
 
     private void inflate() throws DataFormatException {
-        boolean full = out.size() == out.bound();
-        byte[] target = full ? new byte[1] : out.reserve(Math.min(STEP, out.bound() - out.size()));
+        boolean full = out.size() == out.maxSize();
+        byte[] target = full ? new byte[1] : out.reserve(Math.min(STEP, out.maxSize() - out.size()));
         int from = full ? 0 : out.size();
         int n = inflater.inflate(target, from, target.length - from);
         if (n > 0 && full) {
             throw new MalformedRecordException(
-                    RejectReason.TOO_LARGE, "records unpack to more than " + out.bound() + " bytes");
+                    RejectReason.TOO_LARGE, "records unpack to more than " + out.maxSize() + " bytes");
         }
         if (n == 0 && (inflater.needsInput() || inflater.needsDictionary()) && !inflater.finished()) {
             throw new MalformedRecordException("a gzip member is cut off");

@@ -31,11 +31,11 @@ final class Lz4Frames {
     private final LZ4SafeDecompressor blocks = LZ4Factory.fastestInstance().safeDecompressor();
     private final XXHash32 hash = XXHashFactory.fastestInstance().hash32();
     private final ByteBuffer in;
-    private final Bytes out;
+    private final BoundedByteArray out;
     private final boolean checkDescriptor;
 
-    private Lz4Frames(ByteBuffer packed, Bytes out, boolean checkDescriptor) {
-        this.in = packed.slice().order(ByteOrder.LITTLE_ENDIAN);
+    private Lz4Frames(ByteBuffer compressed, BoundedByteArray out, boolean checkDescriptor) {
+        this.in = compressed.slice().order(ByteOrder.LITTLE_ENDIAN);
         this.out = out;
         this.checkDescriptor = checkDescriptor;
     }
@@ -44,9 +44,9 @@ final class Lz4Frames {
      * @param checkDescriptor false for format 0: its clients hashed the frame's magic number into
      *     the descriptor's checksum (KAFKA-3160), so nobody has ever looked at it
      */
-    static ByteBuffer unpack(ByteBuffer packed, int maxBytes, boolean checkDescriptor) {
-        Bytes out = new Bytes(Math.max(256, packed.remaining() * 2), maxBytes);
-        Lz4Frames frames = new Lz4Frames(packed, out, checkDescriptor);
+    static ByteBuffer decompress(ByteBuffer compressed, int maxBytes, boolean checkDescriptor) {
+        BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
+        Lz4Frames frames = new Lz4Frames(compressed, out, checkDescriptor);
         do {
             frames.frame();
         } while (frames.in.hasRemaining());
@@ -78,26 +78,26 @@ final class Lz4Frames {
         for (int size = in.getInt(); size != 0; size = in.getInt()) {
             block(size, blockMax, (flags & BLOCK_CHECKSUM) != 0);
         }
-        ByteBuffer plain = out.view();
-        int length = plain.limit() - start;
+        ByteBuffer uncompressed = out.view();
+        int length = uncompressed.limit() - start;
         if (contentSize >= 0 && contentSize != length) {
             throw new MalformedRecordException("an LZ4 frame of " + length + " bytes that claims " + contentSize);
         }
-        if ((flags & CONTENT_CHECKSUM) != 0 && in.getInt() != hash.hash(plain, start, length, 0)) {
+        if ((flags & CONTENT_CHECKSUM) != 0 && in.getInt() != hash.hash(uncompressed, start, length, 0)) {
             throw new MalformedRecordException("an LZ4 frame does not fit its checksum");
         }
     }
 
-    private void unpack(int at, int length, int blockMax) {
+    private void decompress(int at, int length, int blockMax) {
         int largest = (int) Math.min(blockMax, (long) RATIO_MAX * length);
-        int room = Math.min(largest, out.bound() - out.size());
-        ByteBuffer target = ByteBuffer.wrap(out.reserve(room));
+        int capacity = Math.min(largest, out.maxSize() - out.size());
+        ByteBuffer target = ByteBuffer.wrap(out.reserve(capacity));
         try {
-            out.advance(blocks.decompress(in, at, length, target, out.size(), room));
+            out.advance(blocks.decompress(in, at, length, target, out.size(), capacity));
         } catch (LZ4Exception e) {
             throw new MalformedRecordException(
-                    room < largest ? RejectReason.TOO_LARGE : RejectReason.CORRUPT,
-                    "an LZ4 block does not unpack to at most " + room + " bytes");
+                    capacity < largest ? RejectReason.TOO_LARGE : RejectReason.CORRUPT,
+                    "an LZ4 block does not unpack to at most " + capacity + " bytes");
         }
     }
 
@@ -110,7 +110,7 @@ final class Lz4Frames {
         if ((size & STORED_BLOCK) != 0) {
             out.put(in.slice(at, length));
         } else {
-            unpack(at, length, blockMax);
+            decompress(at, length, blockMax);
         }
         in.position(at + length);
         if (checksum && in.getInt() != hash.hash(in, at, length, 0)) {

@@ -16,8 +16,8 @@ public final class MessageSetReader {
 
     private final CRC32 crc = new CRC32();
     private final ByteBuffer set;
-    private final int entryBytesMax;
-    private int unpackedLeft;
+    private final int maxEntryBytes;
+    private int decompressionBudget;
     private int at;
 
     /** What is unpacked, null between compressed messages, and how far it has been read. */
@@ -26,45 +26,45 @@ public final class MessageSetReader {
     private int innerAt;
     private byte wrapperMagic;
     private long wrapperTimestamp;
-    private boolean wrapperStamped;
+    private boolean wrapperLogAppendTime;
     private long innerBase;
     private Compression compression = Compression.NONE;
 
     private long offset;
     private long timestamp;
-    private boolean stamped;
+    private boolean logAppendTime;
     private @Nullable ByteBuffer key;
     private @Nullable ByteBuffer value;
 
     /**
      * @param set big-endian, from its position to its limit
-     * @param entryBytesMax the largest message as it arrives, compressed or not, with its offset
+     * @param maxEntryBytes the largest message as it arrives, compressed or not, with its offset
      *     and size
-     * @param unpackedBytesMax what all compressed messages together may unpack to
+     * @param maxDecompressedBytes what all compressed messages together may unpack to
      */
-    public MessageSetReader(ByteBuffer set, int entryBytesMax, int unpackedBytesMax) {
+    public MessageSetReader(ByteBuffer set, int maxEntryBytes, int maxDecompressedBytes) {
         this.set = set.slice();
-        this.entryBytesMax = entryBytesMax;
-        this.unpackedLeft = unpackedBytesMax;
+        this.maxEntryBytes = maxEntryBytes;
+        this.decompressionBudget = maxDecompressedBytes;
     }
 
     /** Moves to the next record; false when there is none. */
     public boolean next() {
         while (true) {
-            ByteBuffer unpacked = inner;
-            if (unpacked == null) {
+            ByteBuffer decompressed = inner;
+            if (decompressed == null) {
                 if (at == set.limit()) {
                     return false;
                 }
                 int entry = at;
-                at += entryBytes(set, entry, entryBytesMax);
+                at += entryBytes(set, entry, maxEntryBytes);
                 readEntry(set, entry);
                 if (compression == Compression.NONE) {
                     return true;
                 }
-                open(set.get(entry + MessageFormat.MAGIC));
-            } else if (innerAt < unpacked.limit()) {
-                readInner(unpacked);
+                decompressWrapper(set.get(entry + MessageFormat.MAGIC));
+            } else if (innerAt < decompressed.limit()) {
+                readInner(decompressed);
                 return true;
             } else {
                 inner = null;
@@ -73,7 +73,7 @@ public final class MessageSetReader {
     }
 
     private void readEntry(ByteBuffer in, int entry) {
-        byte attributes = checked(in, entry);
+        byte attributes = readVerified(in, entry);
         int codec = attributes & MessageFormat.COMPRESSION_BITS;
         if (codec > Compression.LZ4.id()) {
             throw new MalformedRecordException("message formats 0 and 1 know no compression type " + codec);
@@ -82,49 +82,49 @@ public final class MessageSetReader {
     }
 
     /** Unpacks the message just read. */
-    private void open(byte magic) {
-        ByteBuffer packed = value;
-        if (packed == null) {
+    private void decompressWrapper(byte magic) {
+        ByteBuffer compressed = value;
+        if (compressed == null) {
             throw new MalformedRecordException("a compressed message without a value");
         }
-        ByteBuffer unpacked = Codecs.unpackOld(compression, magic, packed, unpackedLeft);
-        unpackedLeft -= unpacked.remaining();
+        ByteBuffer decompressed = Codecs.decompressLegacy(compression, magic, compressed, decompressionBudget);
+        decompressionBudget -= decompressed.remaining();
         long last = -1;
-        for (int i = 0; i < unpacked.limit(); ) {
-            int bytes = entryBytes(unpacked, i, Integer.MAX_VALUE);
-            last = unpacked.getLong(i + MessageFormat.OFFSET);
+        for (int i = 0; i < decompressed.limit(); ) {
+            int bytes = entryBytes(decompressed, i, Integer.MAX_VALUE);
+            last = decompressed.getLong(i + MessageFormat.OFFSET);
             i += bytes;
         }
-        if (unpacked.limit() == 0) {
+        if (decompressed.limit() == 0) {
             throw new MalformedRecordException(RejectReason.INVALID_RECORD, "a compressed message with nothing in it");
         }
-        inner = unpacked;
+        inner = decompressed;
         innerAt = 0;
         wrapperMagic = magic;
         wrapperTimestamp = timestamp;
-        wrapperStamped = stamped;
+        wrapperLogAppendTime = logAppendTime;
         // Format 0 counts from the log's start, format 1 within the message, whose own offset is
         // that of its last record. Some producers leave that one 0.
         innerBase = magic == MessageFormat.MAGIC_V0 ? 0 : Math.max(0, offset - last);
     }
 
-    private void readInner(ByteBuffer unpacked) {
+    private void readInner(ByteBuffer decompressed) {
         int entry = innerAt;
-        innerAt += entryBytes(unpacked, entry, Integer.MAX_VALUE);
-        byte attributes = checked(unpacked, entry);
+        innerAt += entryBytes(decompressed, entry, Integer.MAX_VALUE);
+        byte attributes = readVerified(decompressed, entry);
         if ((attributes & MessageFormat.COMPRESSION_BITS) != 0) {
             throw new MalformedRecordException(
                     RejectReason.INVALID_RECORD, "a compressed message inside a compressed one");
         }
-        byte magic = unpacked.get(entry + MessageFormat.MAGIC);
+        byte magic = decompressed.get(entry + MessageFormat.MAGIC);
         if (magic != wrapperMagic) {
             throw new MalformedRecordException(
                     RejectReason.INVALID_RECORD,
                     "a message of format " + magic + " inside one of format " + wrapperMagic);
         }
         offset += innerBase;
-        stamped = wrapperStamped;
-        if (stamped) {
+        logAppendTime = wrapperLogAppendTime;
+        if (logAppendTime) {
             timestamp = wrapperTimestamp;
         }
     }
@@ -159,7 +159,7 @@ public final class MessageSetReader {
     }
 
     /** Reads the fields of a whole entry; returns its attributes. */
-    private byte checked(ByteBuffer in, int entry) {
+    private byte readVerified(ByteBuffer in, int entry) {
         int end = entry + MessageFormat.PREFIX + in.getInt(entry + MessageFormat.SIZE);
         crc.reset();
         crc.update(in.slice(entry + MessageFormat.MAGIC, end - entry - MessageFormat.MAGIC));
@@ -171,10 +171,10 @@ public final class MessageSetReader {
         offset = in.getLong(entry + MessageFormat.OFFSET);
         if (magic == MessageFormat.MAGIC_V0) {
             timestamp = BatchFormat.NO_TIMESTAMP;
-            stamped = false;
+            logAppendTime = false;
         } else {
             timestamp = in.getLong(entry + MessageFormat.TIMESTAMP_V1);
-            stamped = (attributes & MessageFormat.LOG_APPEND_TIME_BIT) != 0;
+            logAppendTime = (attributes & MessageFormat.LOG_APPEND_TIME_BIT) != 0;
         }
         int keyAt = entry + MessageFormat.key(magic);
         int keyEnd = fieldEnd(in, keyAt, end - Integer.BYTES);
@@ -215,7 +215,7 @@ public final class MessageSetReader {
     }
 
     public TimestampType timestampType() {
-        return stamped ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;
+        return logAppendTime ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;
     }
 
     public @Nullable ByteBuffer key() {

@@ -13,10 +13,10 @@ import java.nio.ByteOrder;
  */
 public final class RecordBatchView {
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final Checksums checksums = new Checksums();
-    private ByteBuffer buffer = NOTHING;
+    private ByteBuffer buffer = EMPTY;
     private int at;
 
     /** Points this view at the batch that starts at the absolute index {@code position}. */

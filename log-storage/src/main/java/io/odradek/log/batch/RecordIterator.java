@@ -31,9 +31,9 @@ public final class RecordIterator implements Iterator<LogRecord> {
         appendTimestamp = batch.maxTimestamp();
         appendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
         left = batch.recordCount();
-        ByteBuffer packed =
+        ByteBuffer compressed =
                 batch.buffer().slice(batch.position() + BatchFormat.RECORDS, batch.sizeInBytes() - BatchFormat.RECORDS);
-        in = Codecs.unpack(batch.compression(), packed, maxBytes);
+        in = Codecs.decompress(batch.compression(), compressed, maxBytes);
     }
 
     /** The size of all its records, unpacked. */

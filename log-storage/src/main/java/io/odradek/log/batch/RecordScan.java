@@ -12,7 +12,7 @@ final class RecordScan {
 
     private long maxTimestamp;
     private long minTimestamp;
-    private boolean keyless;
+    private boolean hasNullKey;
 
     /** Returns what is wrong, or null. */
     @Nullable
@@ -32,7 +32,7 @@ final class RecordScan {
     }
 
     private @Nullable String scan(ByteBuffer in, int count, long baseTimestamp) {
-        keyless = false;
+        hasNullKey = false;
         maxTimestamp = BatchFormat.NO_TIMESTAMP;
         minTimestamp = Long.MAX_VALUE;
         for (int i = 0; i < count; i++) {
@@ -48,7 +48,7 @@ final class RecordScan {
                 return "record " + i + " has offset delta " + offsetDelta;
             }
             int keyLength = Varints.readInt(in);
-            keyless |= keyLength < 0;
+            hasNullKey |= keyLength < 0;
             if (!skip(in, keyLength, end) || !skip(in, Varints.readInt(in), end)) {
                 return "record " + i + " has a key or value that is longer than the record";
             }
@@ -82,8 +82,8 @@ final class RecordScan {
     }
 
     /** Whether any had no key. */
-    boolean keyless() {
-        return keyless;
+    boolean hasNullKey() {
+        return hasNullKey;
     }
 
     long maxTimestamp() {

@@ -28,14 +28,14 @@ public final class Repacking {
     private final long nowMs;
     private final BatchValidator validator = new BatchValidator();
     private final RecordBatchView view = new RecordBatchView();
-    private final Bytes out;
+    private final BoundedByteArray out;
 
     private Repacking(ByteBuffer records, BatchRules rules, Packing packing, long nowMs) {
         // A plain batch grows by its codec's headers and by nothing that was not counted.
         this.rules = rules.withMaxMessageBytes(Integer.MAX_VALUE);
         this.packing = packing;
         this.nowMs = nowMs;
-        this.out = new Bytes(records.remaining() + 256, Integer.MAX_VALUE - 64);
+        this.out = new BoundedByteArray(records.remaining() + 256, Integer.MAX_VALUE - 64);
     }
 
     /**
@@ -64,11 +64,11 @@ public final class Repacking {
 
     private static boolean isNeeded(RecordBatchView batch, BatchRules rules, Packing packing) {
         return packing.changes(batch.compression())
-                || (batch.isCompressed() && (rules.keyRequired() || isUndated(batch, rules)));
+                || (batch.isCompressed() && (rules.keyRequired() || lacksMaxTimestamp(batch, rules)));
     }
 
     /** Whether the header lacks a time that the records may have. */
-    private static boolean isUndated(RecordBatchView batch, BatchRules rules) {
+    private static boolean lacksMaxTimestamp(RecordBatchView batch, BatchRules rules) {
         return batch.maxTimestamp() == BatchFormat.NO_TIMESTAMP && rules.timestampType() == TimestampType.CREATE_TIME;
     }
 
@@ -83,7 +83,7 @@ public final class Repacking {
     private Outcome run(ByteBuffer records) {
         for (int at = records.position(); at < records.limit(); at += view.sizeInBytes()) {
             view.wrap(records, at);
-            BatchProblem problem = BatchValidator.checkArrived(view, records.limit() - at);
+            BatchProblem problem = BatchValidator.checkIntegrity(view, records.limit() - at);
             if (problem != null) {
                 return new Outcome.Refused(problem);
             }
@@ -92,7 +92,7 @@ public final class Repacking {
                 continue;
             }
             try {
-                problem = repack();
+                problem = recompress();
             } catch (MalformedRecordException e) {
                 problem = new BatchProblem(e.reason(), "The record batch is refused: " + e.getMessage());
             }
@@ -103,29 +103,29 @@ public final class Repacking {
         return new Outcome.Packed(out.view());
     }
 
-    private @Nullable BatchProblem repack() {
-        ByteBuffer records = Codecs.unpack(view.compression(), recordsOf(view), packing.unpackedBytesMax());
-        RecordBatchView plain = assemble(view, Compression.NONE, records);
-        BatchProblem problem = validator.checkProduced(plain, plain.sizeInBytes(), rules, nowMs);
+    private @Nullable BatchProblem recompress() {
+        ByteBuffer records = Codecs.decompress(view.compression(), recordsOf(view), packing.unpackedBytesMax());
+        RecordBatchView uncompressed = assemble(view, Compression.NONE, records);
+        BatchProblem problem = validator.checkProduced(uncompressed, uncompressed.sizeInBytes(), rules, nowMs);
         if (problem == null) {
             if (rules.timestampType() == TimestampType.LOG_APPEND_TIME) {
                 // The append stamps the batch. The topic may use CreateTime by then, and would refuse this stamp.
-                plain.setMaxTimestamp(view.timestampType(), view.maxTimestamp());
+                uncompressed.setMaxTimestamp(view.timestampType(), view.maxTimestamp());
             }
             @Nullable Compression codec = packing.codec();
             if (codec == null) {
-                out.put(isUndated(view, rules) ? dated(plain.maxTimestamp()) : view.slice());
+                out.put(lacksMaxTimestamp(view, rules) ? withMaxTimestamp(uncompressed.maxTimestamp()) : view.slice());
             } else if (codec == Compression.NONE) {
-                out.put(plain.slice());
+                out.put(uncompressed.slice());
             } else {
-                out.put(assemble(plain, codec, recordsOf(plain)).slice());
+                out.put(assemble(uncompressed, codec, recordsOf(uncompressed)).slice());
             }
         }
         return problem;
     }
 
     /** The batch as it was sent, with its largest timestamp. */
-    private ByteBuffer dated(long maxTimestamp) {
+    private ByteBuffer withMaxTimestamp(long maxTimestamp) {
         ByteBuffer copy =
                 ByteBuffer.allocate(view.sizeInBytes()).put(view.slice()).flip();
         new RecordBatchView().wrap(copy, 0).setMaxTimestamp(TimestampType.CREATE_TIME, maxTimestamp);
@@ -138,10 +138,10 @@ public final class Repacking {
 
     /** A batch with that header, and with these records in that codec. */
     private RecordBatchView assemble(RecordBatchView header, Compression codec, ByteBuffer records) {
-        Bytes bytes = new Bytes(BatchFormat.RECORDS + records.remaining(), Integer.MAX_VALUE - 64);
-        bytes.put(header.buffer().slice(header.position(), BatchFormat.RECORDS));
-        Codecs.pack(codec, packing.level(), records, bytes);
-        ByteBuffer batch = bytes.view();
+        BoundedByteArray boundedByteArray = new BoundedByteArray(BatchFormat.RECORDS + records.remaining(), Integer.MAX_VALUE - 64);
+        boundedByteArray.put(header.buffer().slice(header.position(), BatchFormat.RECORDS));
+        Codecs.compress(codec, packing.level(), records, boundedByteArray);
+        ByteBuffer batch = boundedByteArray.view();
         batch.putInt(BatchFormat.LENGTH, batch.limit() - BatchFormat.PREFIX);
         int attributes = (header.attributes() & ~BatchFormat.COMPRESSION_BITS) | codec.id();
         batch.putShort(BatchFormat.ATTRIBUTES, (short) attributes);

@@ -17,9 +17,9 @@ final class SnappyFrames {
 
     private SnappyFrames() {}
 
-    static ByteBuffer unpack(ByteBuffer packed, int maxBytes) throws IOException {
-        ByteBuffer in = packed.slice();
-        Bytes out = new Bytes(Math.max(256, in.remaining() * 2), maxBytes);
+    static ByteBuffer decompress(ByteBuffer compressed, int maxBytes) throws IOException {
+        ByteBuffer in = compressed.slice();
+        BoundedByteArray out = new BoundedByteArray(Math.max(256, in.remaining() * 2), maxBytes);
         if (in.remaining() < HEADER || in.getLong(0) != MAGIC) {
             block(in, in.remaining(), out); // some clients send one bare block
             return out.view();
@@ -36,33 +36,33 @@ final class SnappyFrames {
         return out.view();
     }
 
-    private static void block(ByteBuffer in, int length, Bytes out) throws IOException {
+    private static void block(ByteBuffer in, int length, BoundedByteArray out) throws IOException {
         byte[] block = new byte[length];
         in.get(block);
-        int plain = Snappy.uncompressedLength(block);
-        if (plain < 0 || plain > out.bound() - out.size()) {
+        int uncompressed = Snappy.uncompressedLength(block);
+        if (uncompressed < 0 || uncompressed > out.maxSize() - out.size()) {
             throw new MalformedRecordException(
-                    RejectReason.TOO_LARGE, "records unpack to more than " + out.bound() + " bytes");
+                    RejectReason.TOO_LARGE, "records unpack to more than " + out.maxSize() + " bytes");
         }
         // Snappy packs at most about 21 to 1 per token; a claim far beyond it is a lie, not data.
-        if (plain > 64L * length + 64) {
-            throw new MalformedRecordException("a snappy block of " + length + " bytes that claims " + plain);
+        if (uncompressed > 64L * length + 64) {
+            throw new MalformedRecordException("a snappy block of " + length + " bytes that claims " + uncompressed);
         }
-        byte[] target = out.reserve(plain);
+        byte[] target = out.reserve(uncompressed);
         out.advance(Snappy.uncompress(block, 0, length, target, out.size()));
     }
 
-    static void pack(ByteBuffer plain, Bytes out) throws IOException {
+    static void compress(ByteBuffer uncompressed, BoundedByteArray out) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER);
         out.put(header.putLong(MAGIC).putInt(1).putInt(1).flip());
-        byte[] source = new byte[Math.min(BLOCK, plain.remaining())];
-        byte[] packed = new byte[Snappy.maxCompressedLength(source.length)];
-        for (int at = plain.position(); at < plain.limit(); at += source.length) {
-            int n = Math.min(source.length, plain.limit() - at);
-            plain.get(at, source, 0, n);
-            int size = Snappy.compress(source, 0, n, packed, 0);
+        byte[] source = new byte[Math.min(BLOCK, uncompressed.remaining())];
+        byte[] compressed = new byte[Snappy.maxCompressedLength(source.length)];
+        for (int at = uncompressed.position(); at < uncompressed.limit(); at += source.length) {
+            int n = Math.min(source.length, uncompressed.limit() - at);
+            uncompressed.get(at, source, 0, n);
+            int size = Snappy.compress(source, 0, n, compressed, 0);
             out.put(ByteBuffer.allocate(4).putInt(size).flip());
-            out.put(ByteBuffer.wrap(packed, 0, size));
+            out.put(ByteBuffer.wrap(compressed, 0, size));
         }
     }
 }

@@ -26,8 +26,8 @@ public final class UpConversion {
     }
 
     private final BatchRules rules;
-    private final Bytes out;
-    private final int plainBytesMax;
+    private final BoundedByteArray out;
+    private final int maxUncompressedBytes;
     private BatchBuilder batch = new BatchBuilder();
     private Compression codec = Compression.NONE;
     private int records;
@@ -35,10 +35,10 @@ public final class UpConversion {
     /** Plain bytes of the largest batch that came out too large and can be split; 0 for none. */
     private int tooLarge;
 
-    private UpConversion(BatchRules rules, Bytes out, int plainBytesMax) {
+    private UpConversion(BatchRules rules, BoundedByteArray out, int maxUncompressedBytes) {
         this.rules = rules;
         this.out = out;
-        this.plainBytesMax = plainBytesMax;
+        this.maxUncompressedBytes = maxUncompressedBytes;
     }
 
     /** Whether these are old messages: what else there is needs no conversion, or is no record. */
@@ -55,13 +55,13 @@ public final class UpConversion {
      * neighbours with one codec share a batch, unless it would exceed {@code max.message.bytes}.
      * {@link BatchValidator} has yet to see the batches.
      */
-    public static Outcome convert(ByteBuffer set, BatchRules rules, int unpackedBytesMax) {
-        int plainBytesMax = Integer.MAX_VALUE;
+    public static Outcome convert(ByteBuffer set, BatchRules rules, int maxDecompressedBytes) {
+        int maxUncompressedBytes = Integer.MAX_VALUE;
         while (true) {
             UpConversion attempt =
-                    new UpConversion(rules, new Bytes(set.remaining() + 256, Integer.MAX_VALUE - 64), plainBytesMax);
+                    new UpConversion(rules, new BoundedByteArray(set.remaining() + 256, Integer.MAX_VALUE - 64), maxUncompressedBytes);
             try {
-                attempt.run(new MessageSetReader(set, rules.maxMessageBytes(), unpackedBytesMax));
+                attempt.run(new MessageSetReader(set, rules.maxMessageBytes(), maxDecompressedBytes));
             } catch (MalformedRecordException e) {
                 return new Outcome.Refused(
                         new BatchProblem(e.reason(), "The message set is refused: " + e.getMessage()));
@@ -69,22 +69,22 @@ public final class UpConversion {
             if (attempt.tooLarge == 0) {
                 return new Outcome.Converted(attempt.out.view(), attempt.records);
             }
-            plainBytesMax = attempt.tooLarge / 2;
+            maxUncompressedBytes = attempt.tooLarge / 2;
         }
     }
 
     private void run(MessageSetReader messages) {
         while (messages.next()) {
             check(messages);
-            if (batch.count() > 0 && (messages.compression() != codec || isFull(bytesAtMost(messages)))) {
-                close();
+            if (batch.count() > 0 && (messages.compression() != codec || isFull(maxRecordBytes(messages)))) {
+                finishBatch();
             }
             codec = messages.compression();
             batch.add(messages.timestamp(), messages.key(), messages.value());
             records++;
         }
         if (batch.count() > 0) {
-            close();
+            finishBatch();
         }
     }
 
@@ -103,16 +103,16 @@ public final class UpConversion {
 
     private boolean isFull(long more) {
         long bytes = batch.sizeInBytes() + more;
-        return bytes > plainBytesMax || (codec == Compression.NONE && bytes > rules.maxMessageBytes());
+        return bytes > maxUncompressedBytes || (codec == Compression.NONE && bytes > rules.maxMessageBytes());
     }
 
-    private static long bytesAtMost(MessageSetReader messages) {
+    private static long maxRecordBytes(MessageSetReader messages) {
         ByteBuffer key = messages.key();
         ByteBuffer value = messages.value();
         return RECORD_OVERHEAD_MAX + (key == null ? 0L : key.remaining()) + (value == null ? 0L : value.remaining());
     }
 
-    private void close() {
+    private void finishBatch() {
         ByteBuffer built = batch.compression(codec).build();
         if (built.remaining() > rules.maxMessageBytes() && batch.count() > 1) {
             tooLarge = Math.max(tooLarge, batch.sizeInBytes());

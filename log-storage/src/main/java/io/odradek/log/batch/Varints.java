@@ -40,7 +40,7 @@ final class Varints {
         return (bits + 6) / 7;
     }
 
-    static void write(Bytes out, long value) {
+    static void write(BoundedByteArray out, long value) {
         long rest = (value << 1) ^ (value >> 63);
         while ((rest & ~0x7fL) != 0) {
             out.put((byte) (rest | 0x80));

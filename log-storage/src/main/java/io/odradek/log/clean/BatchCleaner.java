@@ -2,7 +2,7 @@ package io.odradek.log.clean;
 
 import io.odradek.log.batch.BatchRewrite;
 import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.RawRecords;
+import io.odradek.log.batch.RawRecordCursor;
 import io.odradek.log.batch.RecordBatchView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -33,15 +33,15 @@ final class BatchCleaner {
     private final ProducerTail producers;
     private final long nowMs;
     private final long horizonMs;
-    private final CleanLimits limits;
+    private final CompactionLimits limits;
 
     /** Producers with a record that stayed since their last marker. */
-    private final Set<Long> alive = new HashSet<>();
+    private final Set<Long> producersWithRecords = new HashSet<>();
 
     /** By offset: producers whose next marker stays. */
     private final NavigableMap<Long, List<Long>> pinned = new TreeMap<>();
 
-    private final BitSet kept = new BitSet();
+    private final BitSet retained = new BitSet();
     private long recordsRemoved;
     private long unreadable;
     private long lastWithheld = -1;
@@ -64,28 +64,28 @@ final class BatchCleaner {
             return batch.slice();
         }
         while (!pinned.isEmpty() && pinned.firstKey() <= batch.baseOffset()) {
-            alive.addAll(pinned.pollFirstEntry().getValue());
+            producersWithRecords.addAll(pinned.pollFirstEntry().getValue());
         }
         if (batch.recordCount() == 0) {
-            return producers.endsWith(batch, to) ? batch.slice() : null;
+            return producers.mayBeLastBatch(batch, to) ? batch.slice() : null;
         }
         try {
-            return batch.isControl() ? marker(batch) : decided(batch, records(batch));
+            return batch.isControl() ? cleanMarker(batch) : markCommitted(batch, cleanRecords(batch));
         } catch (MalformedRecordException e) {
             if (e.isForWantOfCodec()) {
                 throw e;
             }
             unreadable++;
-            noteAlive(batch);
-            return batch.isControl() ? batch.slice() : decided(batch, batch.slice());
+            noteRetainedRecord(batch);
+            return batch.isControl() ? batch.slice() : markCommitted(batch, batch.slice());
         }
     }
 
     /** Only the scanned part is known to be committed. */
-    private @Nullable ByteBuffer decided(RecordBatchView batch, @Nullable ByteBuffer remains) {
-        return remains != null && batch.isTransactional() && from < to && batch.lastOffset() >= from
-                ? BatchRewrite.committed(remains)
-                : remains;
+    private @Nullable ByteBuffer markCommitted(RecordBatchView batch, @Nullable ByteBuffer retainedBytes) {
+        return retainedBytes != null && batch.isTransactional() && from < to && batch.lastOffset() >= from
+                ? BatchRewrite.withoutTransactionalFlag(retainedBytes)
+                : retainedBytes;
     }
 
     void keepMarker(long producerId, long offset) {
@@ -104,53 +104,53 @@ final class BatchCleaner {
         return lastWithheld;
     }
 
-    private @Nullable ByteBuffer marker(RecordBatchView batch) {
-        boolean needed = alive.remove(batch.producerId());
+    private @Nullable ByteBuffer cleanMarker(RecordBatchView batch) {
+        boolean needed = producersWithRecords.remove(batch.producerId());
         if (needed || !batch.hasProducerId()) {
             return batch.slice();
         }
         if (batch.hasDeleteHorizon()) {
-            boolean due = batch.deleteHorizonMs() <= nowMs && !producers.endsWith(batch, to);
+            boolean due = batch.deleteHorizonMs() <= nowMs && !producers.mayBeLastBatch(batch, to);
             return due && isRemovable(batch.baseOffset()) ? null : batch.slice();
         }
-        RawRecords records = new RawRecords(batch, KeyScan.UNPACKED_BYTES_MAX);
-        kept.clear();
-        kept.set(0, batch.recordCount());
-        return BatchRewrite.keeping(batch, records, kept, horizonMs);
+        RawRecordCursor records = new RawRecordCursor(batch, KeyScan.MAX_DECOMPRESSED_BYTES);
+        retained.clear();
+        retained.set(0, batch.recordCount());
+        return BatchRewrite.retainRecords(batch, records, retained, horizonMs);
     }
 
-    private @Nullable ByteBuffer records(RecordBatchView batch) {
+    private @Nullable ByteBuffer cleanRecords(RecordBatchView batch) {
         if (transactions.isAborted(batch)) {
             recordsRemoved += batch.recordCount();
-            return emptied(batch);
+            return emptyBatchIfNeeded(batch);
         }
-        RawRecords records = new RawRecords(batch, KeyScan.UNPACKED_BYTES_MAX);
+        RawRecordCursor records = new RawRecordCursor(batch, KeyScan.MAX_DECOMPRESSED_BYTES);
         boolean tombstonesDue = batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs;
         boolean tombstones = false;
         int count = 0;
-        kept.clear();
+        retained.clear();
         while (records.next()) {
-            if (stays(records, tombstonesDue)) {
-                kept.set(records.index());
+            if (shouldRetain(records, tombstonesDue)) {
+                retained.set(records.index());
                 count++;
                 tombstones |= records.isTombstone();
             }
         }
         recordsRemoved += batch.recordCount() - count;
         if (count == 0) {
-            return emptied(batch);
+            return emptyBatchIfNeeded(batch);
         }
-        noteAlive(batch);
+        noteRetainedRecord(batch);
         // Only where this compaction has removed what the tombstones are about.
         boolean horizon =
                 tombstones && !batch.hasDeleteHorizon() && batch.lastOffset() >= from && batch.lastOffset() < to;
         if (count == batch.recordCount() && !horizon) {
             return batch.slice();
         }
-        return BatchRewrite.keeping(batch, records, kept, horizon ? horizonMs : -1);
+        return BatchRewrite.retainRecords(batch, records, retained, horizon ? horizonMs : -1);
     }
 
-    private boolean stays(RawRecords record, boolean tombstonesDue) {
+    private boolean shouldRetain(RawRecordCursor record, boolean tombstonesDue) {
         if (record.offset() >= to) {
             return true;
         }
@@ -161,15 +161,15 @@ final class BatchCleaner {
         return !(record.isTombstone() && tombstonesDue && isRemovable(record.offset()));
     }
 
-    private void noteAlive(RecordBatchView batch) {
+    private void noteRetainedRecord(RecordBatchView batch) {
         // Known producers only, which bounds the set.
-        if (batch.isTransactional() || producers.knows(batch.producerId())) {
-            alive.add(batch.producerId());
+        if (batch.isTransactional() || producers.isKnown(batch.producerId())) {
+            producersWithRecords.add(batch.producerId());
         }
     }
 
-    private @Nullable ByteBuffer emptied(RecordBatchView batch) {
-        return producers.endsWith(batch, to) ? BatchRewrite.emptied(batch) : null;
+    private @Nullable ByteBuffer emptyBatchIfNeeded(RecordBatchView batch) {
+        return producers.mayBeLastBatch(batch, to) ? BatchRewrite.emptyBatch(batch) : null;
     }
 
     /** Records that did not stay. */

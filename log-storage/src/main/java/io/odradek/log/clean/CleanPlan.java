@@ -71,7 +71,7 @@ public final class CleanPlan {
         long clean = 0;
         long dirty = 0;
         long to = from;
-        long lookAgain = NEVER;
+        long recheckAtMs = NEVER;
         for (Sealed segment : sealed) {
             if (segment.endOffset <= from) {
                 clean += segment.bytes;
@@ -81,26 +81,26 @@ public final class CleanPlan {
                 break;
             }
             if (rules.lagMinMs() > 0 && segment.maxTimestamp > nowMs - rules.lagMinMs()) {
-                lookAgain = plus(segment.maxTimestamp, rules.lagMinMs());
+                recheckAtMs = saturatedAdd(segment.maxTimestamp, rules.lagMinMs());
                 break;
             }
             dirty += segment.bytes;
             to = segment.endOffset;
         }
         if (dirty == 0) {
-            return new NotYet(lookAgain);
+            return new NotYet(recheckAtMs);
         }
         double ratio = (double) dirty / (clean + dirty);
-        long overdueAt = oldestDirtyMs < 0 ? NEVER : plus(oldestDirtyMs, rules.lagMaxMs());
+        long overdueAt = oldestDirtyMs < 0 ? NEVER : saturatedAdd(oldestDirtyMs, rules.lagMaxMs());
         if (nowMs > overdueAt) {
             return new Clean(from, to, 1 + ratio);
         }
         return ratio > rules.dirtyRatioMin()
                 ? new Clean(from, to, ratio)
-                : new NotYet(Math.min(lookAgain, plus(overdueAt, 1)));
+                : new NotYet(Math.min(recheckAtMs, saturatedAdd(overdueAt, 1)));
     }
 
-    static long plus(long timeMs, long spanMs) {
+    static long saturatedAdd(long timeMs, long spanMs) {
         return spanMs >= Long.MAX_VALUE - Math.max(0, timeMs) ? NEVER : timeMs + spanMs;
     }
 }

@@ -27,10 +27,10 @@ public final class CleanWork {
     private final CleanRules rules;
     private final long nowMs;
     private SurvivingAborts aborts = new SurvivingAborts();
-    private @Nullable SourceReader source;
+    private @Nullable CompactionSourceReader source;
     private boolean scanEnded;
     private @Nullable BatchCleaner cleaner;
-    private @Nullable GroupCopy group;
+    private @Nullable SegmentGroupCopy group;
     private boolean groupDone;
     private boolean groupChanged;
     private volatile boolean cancelled;
@@ -74,7 +74,7 @@ public final class CleanWork {
     /** After the last source: whether all must be scanned once more. */
     public boolean scanAgain() {
         scanEnded = false;
-        boolean again = keys.again();
+        boolean again = keys.startNextPass();
         if (again) {
             producers.clear();
         }
@@ -82,12 +82,12 @@ public final class CleanWork {
     }
 
     public void scan(SourceFile file) {
-        source = new SourceReader(file.path(), file.file(), file.bytes());
+        source = new CompactionSourceReader(file.path(), file.file(), file.bytes());
     }
 
     /** Reads a piece of the source; returns the bytes. */
     public long runScan() throws IOException {
-        SourceReader reader = source;
+        CompactionSourceReader reader = source;
         if (reader == null) {
             return 0;
         }
@@ -120,11 +120,11 @@ public final class CleanWork {
             cleaning = new BatchCleaner(keys, producers, rules.deleteRetentionMs(), nowMs);
             cleaner = cleaning;
         }
-        List<SourceReader> readers = new ArrayList<>();
+        List<CompactionSourceReader> readers = new ArrayList<>();
         for (SourceFile file : sources) {
-            readers.add(new SourceReader(file.path(), file.file(), file.bytes()));
+            readers.add(new CompactionSourceReader(file.path(), file.file(), file.bytes()));
         }
-        group = new GroupCopy(
+        group = new SegmentGroupCopy(
                 readers, cleaning, () -> new SegmentCopy(disk, directory, baseOffset, indexIntervalBytes, aborts));
         groupDone = false;
         groupChanged = false;
@@ -148,7 +148,7 @@ public final class CleanWork {
 
     /** Copies a piece; at the end makes the copy durable, or drops one that changes nothing. */
     public long runCopy() throws IOException {
-        GroupCopy copying = group;
+        SegmentGroupCopy copying = group;
         if (copying == null || cancelled) {
             return 0;
         }
@@ -188,12 +188,12 @@ public final class CleanWork {
 
     /** Lets go of all files. */
     public void close() throws IOException {
-        SourceReader reader = source;
+        CompactionSourceReader reader = source;
         source = null;
         if (reader != null) {
             reader.close();
         }
-        GroupCopy copying = group;
+        SegmentGroupCopy copying = group;
         group = null;
         if (copying != null) {
             copying.close();

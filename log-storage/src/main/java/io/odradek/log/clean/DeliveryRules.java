@@ -12,14 +12,14 @@ public record DeliveryRules(long delayMs, long headerMaxMs) {
     /** @param headerMs the value of the record's {@code delivery.time} header */
     public long dueMs(long timestampMs, long headerMs) {
         return Math.max(
-                CleanPlan.plus(timestampMs, delayMs), Math.min(headerMs, CleanPlan.plus(timestampMs, headerMaxMs)));
+                CleanPlan.saturatedAdd(timestampMs, delayMs), Math.min(headerMs, CleanPlan.saturatedAdd(timestampMs, headerMaxMs)));
     }
 
     /** The rules with the topic's delay added to the minimum compaction lag. */
     public CleanRules applyTo(CleanRules rules) {
         return new CleanRules(
                 rules.dirtyRatioMin(),
-                CleanPlan.plus(rules.lagMinMs(), delayMs),
+                CleanPlan.saturatedAdd(rules.lagMinMs(), delayMs),
                 rules.lagMaxMs(),
                 rules.deleteRetentionMs(),
                 rules.segmentBytesMax(),

@@ -2,13 +2,13 @@ package io.odradek.log.clean;
 
 import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.RawRecords;
+import io.odradek.log.batch.RawRecordCursor;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
-import io.odradek.log.segment.DamagedSegmentException;
+import io.odradek.log.segment.CorruptSegmentException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public final class DeliveryScan {
     }
 
     /**
-     * Reads one chunk at a time, on an I/O thread if it is called within {@link Impatience#look}.
+     * Reads one chunk at a time, on an I/O thread if it is called within {@link NonBlockingReader#tryRead}.
      *
      * @param size of the segment
      * @param thorough false to stop after the first chunk unless that has such a header
@@ -42,8 +42,8 @@ public final class DeliveryScan {
             if (failed != null) {
                 throw failed;
             }
-            Impatience.progressed();
-            Impatience.putOff(() -> readChunk(size));
+            NonBlockingReader.noteProgress();
+            NonBlockingReader.defer(() -> readChunk(size));
             readChunk(size);
         }
         return latestMs;
@@ -51,22 +51,22 @@ public final class DeliveryScan {
 
     private void readChunk(int size) {
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            var reader = new SourceReader(path, new SharedFile(file), size);
+            var reader = new CompactionSourceReader(path, new SharedFile(file), size);
             reader.skipTo(position);
             while (!reader.atEnd() && reader.position() - position < CleanWork.PIECE_BYTES) {
-                note(reader.next());
+                scanBatch(reader.next());
             }
             position = reader.position();
-        } catch (DamagedSegmentException e) {
+        } catch (CorruptSegmentException e) {
             position = size; // Corruption must not keep an expired segment.
         } catch (IOException e) {
             failure = e;
         }
     }
 
-    private void note(RecordBatchView batch) {
+    private void scanBatch(RecordBatchView batch) {
         try {
-            var records = new RawRecords(batch, KeyScan.UNPACKED_BYTES_MAX);
+            var records = new RawRecordCursor(batch, KeyScan.MAX_DECOMPRESSED_BYTES);
             while (records.next()) {
                 latestMs = Math.max(latestMs, records.deliveryTimeMs());
             }

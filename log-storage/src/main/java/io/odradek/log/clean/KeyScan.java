@@ -2,7 +2,7 @@ package io.odradek.log.clean;
 
 import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.RawRecords;
+import io.odradek.log.batch.RawRecordCursor;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import java.nio.ByteBuffer;
@@ -15,24 +15,24 @@ import org.jspecify.annotations.Nullable;
 public final class KeyScan {
 
     /** What one batch may unpack to; a larger one is left as it is. */
-    static final int UNPACKED_BYTES_MAX = 256 << 20;
+    static final int MAX_DECOMPRESSED_BYTES = 256 << 20;
 
     private enum Pass {
         /** There may be no transactions at all. */
-        HOPEFUL,
+        OPTIMISTIC,
         /** Which were aborted? */
-        LEARNING,
+        FIND_ABORTED,
         /** Now it is known. */
-        KNOWING
+        SKIP_ABORTED
     }
 
     private final OffsetMap map;
     private final TransactionScan transactions = new TransactionScan();
     private final long from;
-    private final long asked;
-    private final CleanLimits limits;
+    private final long plannedTo;
+    private final CompactionLimits limits;
     private long to;
-    private Pass pass = Pass.HOPEFUL;
+    private Pass pass = Pass.OPTIMISTIC;
     private boolean sawTransaction;
     private boolean undecided;
     private long heldUntilMs;
@@ -41,14 +41,14 @@ public final class KeyScan {
      * @param map empty
      */
     public KeyScan(CleanPlan.Clean plan, OffsetMap map) {
-        this(plan, map, new CleanLimits(0, plan.to(), Long.MAX_VALUE, DeliveryRules.IMMEDIATE, 0, 0));
+        this(plan, map, new CompactionLimits(0, plan.to(), Long.MAX_VALUE, DeliveryRules.IMMEDIATE, 0, 0));
     }
 
-    public KeyScan(CleanPlan.Clean plan, OffsetMap map, CleanLimits limits) {
+    public KeyScan(CleanPlan.Clean plan, OffsetMap map, CompactionLimits limits) {
         this.limits = limits;
         this.map = map;
         this.from = plan.from();
-        this.asked = plan.to();
+        this.plannedTo = plan.to();
         this.to = plan.to();
     }
 
@@ -61,35 +61,35 @@ public final class KeyScan {
             return false;
         }
         return switch (pass) {
-            case HOPEFUL -> {
+            case OPTIMISTIC -> {
                 sawTransaction = batch.isTransactional() || batch.isControl();
-                yield !sawTransaction && note(batch);
+                yield !sawTransaction && addKeys(batch);
             }
-            case LEARNING -> {
+            case FIND_ABORTED -> {
                 if (batch.isControl() || batch.baseOffset() < to) {
                     transactions.add(batch, batch.isControl() ? marker(batch) : null);
                 }
                 yield true;
             }
-            case KNOWING -> batch.isControl() || transactions.isAborted(batch) || note(batch);
+            case SKIP_ABORTED -> batch.isControl() || transactions.isAborted(batch) || addKeys(batch);
         };
     }
 
     /** Where the current pass ends. The marker of a transaction may be far beyond what is compacted. */
     public long scanEnd() {
-        if (pass == Pass.LEARNING && transactions.anyOpen()) {
+        if (pass == Pass.FIND_ABORTED && transactions.anyOpen()) {
             return Math.max(to, limits.markersBelow());
         }
-        return heldUntilMs > 0 ? asked : to;
+        return heldUntilMs > 0 ? plannedTo : to;
     }
 
     private static @Nullable TransactionMarker marker(RecordBatchView batch) {
         return TransactionMarker.find(batch).orElse(null);
     }
 
-    private boolean note(RecordBatchView batch) {
+    private boolean addKeys(RecordBatchView batch) {
         try {
-            RawRecords records = new RawRecords(batch, UNPACKED_BYTES_MAX);
+            RawRecordCursor records = new RawRecordCursor(batch, MAX_DECOMPRESSED_BYTES);
             long headerMs = DeliveryHeader.NONE;
             // Parses all of it first: a malformed batch is left as it is, and so must be the earlier values of its
             // keys.
@@ -129,24 +129,24 @@ public final class KeyScan {
     }
 
     /** At the end of a pass: true when another one must follow, from the start. */
-    boolean again() {
+    boolean startNextPass() {
         return switch (pass) {
-            case HOPEFUL -> {
+            case OPTIMISTIC -> {
                 if (sawTransaction) {
                     map.clear();
-                    to = asked;
+                    to = plannedTo;
                     heldUntilMs = 0;
-                    pass = Pass.LEARNING;
+                    pass = Pass.FIND_ABORTED;
                 }
                 yield sawTransaction;
             }
-            case LEARNING -> {
+            case FIND_ABORTED -> {
                 to = Math.max(from, Math.min(to, transactions.decidedBelow()));
                 undecided = to == from;
-                pass = Pass.KNOWING;
+                pass = Pass.SKIP_ABORTED;
                 yield true;
             }
-            case KNOWING -> false;
+            case SKIP_ABORTED -> false;
         };
     }
 
@@ -160,7 +160,7 @@ public final class KeyScan {
         return heldUntilMs;
     }
 
-    CleanLimits limits() {
+    CompactionLimits limits() {
         return limits;
     }
 

@@ -35,7 +35,7 @@ public final class ProducerTail {
         this.known = Map.copyOf(known);
     }
 
-    boolean knows(long producerId) {
+    boolean isKnown(long producerId) {
         return known.containsKey(producerId);
     }
 
@@ -47,7 +47,7 @@ public final class ProducerTail {
 
     /** The scan has come to this batch. */
     void add(RecordBatchView batch) {
-        if (knows(batch.producerId())) {
+        if (isKnown(batch.producerId())) {
             scannedWithMarkers.put(batch.producerId(), batch.lastOffset());
             if (!batch.isControl()) {
                 scanned.put(batch.producerId(), batch.lastOffset());
@@ -60,7 +60,7 @@ public final class ProducerTail {
      *
      * @param to the end of what is compacted
      */
-    boolean endsWith(RecordBatchView batch, long to) {
+    boolean mayBeLastBatch(RecordBatchView batch, long to) {
         Last last = batch.hasProducerId() ? known.get(batch.producerId()) : null;
         if (last == null) {
             return false;

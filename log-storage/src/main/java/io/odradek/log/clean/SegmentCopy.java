@@ -23,7 +23,7 @@ final class SegmentCopy {
     private final Segment segment;
     private final SurvivingAborts aborts;
     private final RecordBatchView view = new RecordBatchView();
-    private ByteBuffer waiting;
+    private ByteBuffer pending;
 
     SegmentCopy(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, SurvivingAborts aborts)
             throws IOException {
@@ -31,19 +31,19 @@ final class SegmentCopy {
         this.disk = disk;
         this.directory = directory;
         this.segment = Segment.create(disk, directory, baseOffset, indexIntervalBytes, SegmentFiles.CLEANED);
-        this.waiting = ByteBuffer.allocate(0);
+        this.pending = ByteBuffer.allocate(0);
     }
 
     void add(ByteBuffer batch) throws IOException {
-        if (batch.remaining() > BUFFER - waiting.position()) {
+        if (batch.remaining() > BUFFER - pending.position()) {
             write();
         }
-        if (batch.remaining() > waiting.remaining()) {
-            int needed = waiting.position() + batch.remaining();
-            waiting = ByteBuffer.allocate(needed < BUFFER ? Math.min(BUFFER, 4 * needed) : needed)
-                    .put(waiting.flip());
+        if (batch.remaining() > pending.remaining()) {
+            int needed = pending.position() + batch.remaining();
+            pending = ByteBuffer.allocate(needed < BUFFER ? Math.min(BUFFER, 4 * needed) : needed)
+                    .put(pending.flip());
         }
-        waiting.put(batch.duplicate());
+        pending.put(batch.duplicate());
         AbortedTransaction aborted = aborts.add(view.wrap(batch, batch.position()));
         if (aborted != null) {
             segment.prepareAppend();
@@ -52,16 +52,16 @@ final class SegmentCopy {
     }
 
     private void write() throws IOException {
-        waiting.flip();
-        if (waiting.remaining() > Integer.MAX_VALUE - segment.sizeInBytes()) {
+        pending.flip();
+        if (pending.remaining() > Integer.MAX_VALUE - segment.sizeInBytes()) {
             throw new IOException(segment.path() + " would have more than 2 GiB; lower the topic's segment.bytes");
         }
-        segment.write(waiting.duplicate());
-        for (int at = 0; at < waiting.limit(); at += view.sizeInBytes()) {
+        segment.write(pending.duplicate());
+        for (int at = 0; at < pending.limit(); at += view.sizeInBytes()) {
             segment.prepareAppend();
-            segment.index(view.wrap(waiting, at));
+            segment.index(view.wrap(pending, at));
         }
-        waiting.clear();
+        pending.clear();
     }
 
     void finish() throws IOException {

@@ -54,7 +54,7 @@ public final class ApacheDirectory {
         Path file = MetaProperties.fileIn(directory);
         boolean formatted = disk.exists(file);
         if (formatted && ZOOKEEPER_ERA.matcher(SmallFile.read(disk, file)).find()) {
-            return Optional.of(ofZooKeeperEra(directory));
+            return Optional.of(zooKeeperRefusal(directory));
         }
         boolean found = false;
         for (Path entry : disk.list(directory)) {
@@ -72,46 +72,46 @@ public final class ApacheDirectory {
         return found ? Optional.of(refusal(directory, "Apache Kafka")) : Optional.empty();
     }
 
-    static String ofZooKeeperEra(Path directory) {
+    static String zooKeeperRefusal(Path directory) {
         return refusal(directory, "an Apache Kafka broker of the ZooKeeper era (version=0)");
     }
 
-    private static String refusal(Path directory, String whose) {
+    private static String refusal(Path directory, String owner) {
         return ("The directory %s holds the data of %s, which cannot be opened here; nothing in it was touched."
                         + " Start this node on a new, empty directory (log.dirs, metadata.log.dir), and copy the topics from"
                         + " the old cluster while Apache Kafka still runs it: with a consumer and a producer, or with"
                         + " MirrorMaker 2, connect-mirror-maker.sh. Or take the stopped cluster over as it is:"
                         + " kafka-storage.sh import.")
-                .formatted(directory, whose);
+                .formatted(directory, owner);
     }
 
     /** What cannot be read tells nothing; whoever needs it will say so. */
-    private static Writer writer(Disk disk, Path folder, boolean formatted) {
+    private static Writer writer(Disk disk, Path partitionDirectory, boolean formatted) {
         try {
-            List<String> names = disk.list(folder).stream()
+            List<String> names = disk.list(partitionDirectory).stream()
                     .map(f -> String.valueOf(f.getFileName()))
                     .toList();
             if (names.stream().anyMatch(name -> name.endsWith(RAFT_LOG))) {
                 return Writer.ODRADEK;
             }
             if (names.contains(PARTITION_METADATA)) {
-                String text = SmallFile.read(disk, folder.resolve(PARTITION_METADATA));
+                String text = SmallFile.read(disk, partitionDirectory.resolve(PARTITION_METADATA));
                 if (text.endsWith("\n")) {
                     return Writer.ODRADEK;
                 }
                 return names.contains(EPOCHS) && APACHE.matcher(text).matches() ? Writer.APACHE : Writer.UNKNOWN;
             }
-            return !formatted && hasRecords(disk, folder, names) ? Writer.APACHE : Writer.UNKNOWN;
+            return !formatted && hasRecords(disk, partitionDirectory, names) ? Writer.APACHE : Writer.UNKNOWN;
         } catch (IOException e) {
             return Writer.UNKNOWN;
         }
     }
 
     /** A crash of ours may leave a log without {@code partition.metadata}, but an empty one. */
-    private static boolean hasRecords(Disk disk, Path folder, List<String> names) throws IOException {
+    private static boolean hasRecords(Disk disk, Path partitionDirectory, List<String> names) throws IOException {
         for (String name : names) {
             if (SEGMENT.matcher(name).matches()) {
-                try (DiskFile log = disk.open(folder.resolve(name), Disk.Mode.READ)) {
+                try (DiskFile log = disk.open(partitionDirectory.resolve(name), Disk.Mode.READ)) {
                     if (log.size() > 0) {
                         return true;
                     }

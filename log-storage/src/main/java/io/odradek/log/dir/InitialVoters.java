@@ -38,8 +38,8 @@ public record InitialVoters(List<Voter> voters) {
         /** The line's form: {@code id@host:port:directory-id}, IPv6 addresses in brackets. */
         @Override
         public String toString() {
-            String shown = host.contains(":") ? "[" + host + "]" : host;
-            return id + "@" + shown + ":" + port + ":" + KafkaUuid.print(directoryId);
+            String hostText = host.contains(":") ? "[" + host + "]" : host;
+            return id + "@" + hostText + ":" + port + ":" + KafkaUuid.print(directoryId);
         }
 
         /**
@@ -77,7 +77,7 @@ public record InitialVoters(List<Voter> voters) {
             return new Voter(id, host, port, directoryId);
         }
 
-        private static int number(String whole, String what, String text, int min, int max) {
+        private static int number(String voterText, String description, String text, int min, int max) {
             try {
                 int value = Integer.parseInt(text);
                 if (value >= min && value <= max) {
@@ -86,12 +86,12 @@ public record InitialVoters(List<Voter> voters) {
             } catch (NumberFormatException e) {
                 // Said below, as for a number out of range.
             }
-            throw invalid(whole, "%s '%s' is not a number from %d to %d".formatted(what, text, min, max));
+            throw invalid(voterText, "%s '%s' is not a number from %d to %d".formatted(description, text, min, max));
         }
 
-        private static IllegalArgumentException invalid(String text, String why) {
+        private static IllegalArgumentException invalid(String text, String reason) {
             return new IllegalArgumentException(
-                    "'%s' is not a controller of the form id@host:port:directory-id: %s".formatted(text, why));
+                    "'%s' is not a controller of the form id@host:port:directory-id: %s".formatted(text, reason));
         }
     }
 
@@ -113,9 +113,9 @@ public record InitialVoters(List<Voter> voters) {
         }
     }
 
-    private static void requireNew(boolean isNew, String what) {
+    private static void requireNew(boolean isNew, String description) {
         if (!isNew) {
-            throw new IllegalArgumentException("the initial controllers name the %s twice".formatted(what));
+            throw new IllegalArgumentException("the initial controllers name the %s twice".formatted(description));
         }
     }
 

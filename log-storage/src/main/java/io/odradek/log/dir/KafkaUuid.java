@@ -68,9 +68,9 @@ public final class KafkaUuid {
         return new UUID(buffer.getLong(), buffer.getLong());
     }
 
-    private static IllegalArgumentException invalid(String text, String why) {
+    private static IllegalArgumentException invalid(String text, String reason) {
         return new IllegalArgumentException(
                 "'%s' is not a Kafka uuid (22 characters of URL-safe base64): %s; kafka-storage.sh random-uuid makes one"
-                        .formatted(text, why));
+                        .formatted(text, reason));
     }
 }

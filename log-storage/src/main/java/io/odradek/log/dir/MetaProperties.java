@@ -88,7 +88,7 @@ public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
         try {
             properties.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
-            throw broken(file, "it is not a properties file: " + e.getMessage(), e);
+            throw invalid(file, "it is not a properties file: " + e.getMessage(), e);
         }
         requireVersion(file, properties);
         String clusterId = require(file, properties, CLUSTER_ID_KEY);
@@ -97,7 +97,7 @@ public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
         try {
             return new MetaProperties(clusterId, parseNodeId(nodeId), KafkaUuid.parse(directoryId));
         } catch (IllegalArgumentException e) {
-            throw broken(file, String.valueOf(e.getMessage()), e);
+            throw invalid(file, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -105,7 +105,7 @@ public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
         String version = require(file, properties, VERSION_KEY);
         if (version.equals("0")) {
             Path directory = file.toAbsolutePath().getParent();
-            throw new IOException(ApacheDirectory.ofZooKeeperEra(directory == null ? file : directory));
+            throw new IOException(ApacheDirectory.zooKeeperRefusal(directory == null ? file : directory));
         }
         if (!version.equals(VERSION)) {
             throw new IOException(
@@ -125,15 +125,15 @@ public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
     private static String require(Path file, Properties properties, String key) throws IOException {
         String value = properties.getProperty(key);
         if (value == null || value.isBlank()) {
-            throw broken(file, "it has no '" + key + "'", null);
+            throw invalid(file, "it has no '" + key + "'", null);
         }
         return value.strip();
     }
 
-    private static IOException broken(Path file, String why, @Nullable Throwable cause) {
+    private static IOException invalid(Path file, String reason, @Nullable Throwable cause) {
         return new IOException(
                 "%s cannot be used: %s. Restore the file from a backup, or, to discard the directory, empty it and format it again"
-                        .formatted(file, why),
+                        .formatted(file, reason),
                 cause);
     }
 }

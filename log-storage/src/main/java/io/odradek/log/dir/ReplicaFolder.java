@@ -24,7 +24,7 @@ public final class ReplicaFolder {
     /** The id of a topic, or one in hexadecimal digits; a number where there was one before. */
     private static final String ID = "\\.(?:[0-9a-f]{32}|[0-9A-Za-z_-]{22})(?:\\.[0-9]+)?";
 
-    private static final Pattern ASIDE = Pattern.compile("(.+-[0-9]+)" + ID + "(-delete|-future|-moved|-stray)");
+    private static final Pattern SUFFIXED = Pattern.compile("(.+-[0-9]+)" + ID + "(-delete|-future|-moved|-stray)");
 
     private ReplicaFolder() {}
 
@@ -43,7 +43,7 @@ public final class ReplicaFolder {
 
     /** Whether it is what became of a replica, as {@code suffix} says. */
     public static boolean isAside(String name, String suffix) {
-        return name.endsWith(suffix) && ASIDE.matcher(name).matches();
+        return name.endsWith(suffix) && SUFFIXED.matcher(name).matches();
     }
 
     /**
@@ -54,15 +54,15 @@ public final class ReplicaFolder {
      * @param attempt from 1 on, for there may be one by that name
      */
     public static Path aside(Path replica, String id, String suffix, int attempt) {
-        return replica.resolveSibling(extended(
+        return replica.resolveSibling(withSuffix(
                 String.valueOf(replica.getFileName()), "." + id + (attempt == 1 ? "" : "." + attempt) + suffix));
     }
 
     /** The name of a replica's folder with {@code end}; the topic's is cut where it must be. */
-    static String extended(String replica, String end) {
+    static String withSuffix(String replica, String end) {
         int dash = Math.max(0, replica.lastIndexOf('-'));
-        String whole = replica.substring(dash) + end;
-        return replica.substring(0, Math.min(dash, NAME_BYTES_MAX - whole.length())) + whole;
+        String tail = replica.substring(dash) + end;
+        return replica.substring(0, Math.min(dash, NAME_BYTES_MAX - tail.length())) + tail;
     }
 
     /** The first such name that is free. */

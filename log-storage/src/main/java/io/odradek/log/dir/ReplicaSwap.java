@@ -27,7 +27,7 @@ public final class ReplicaSwap {
     public static final String DELETED = "-delete";
 
     /** In a copy whose own name has no room for all of its replica's: that. */
-    private static final String WHOLE_NAME = "replica-name";
+    private static final String FULL_NAME_FILE = "replica-name";
 
     private static final Pattern MOVED_REPLICA = Pattern.compile("(.+)\\.[0-9a-f]{32}" + MOVED);
 
@@ -39,14 +39,14 @@ public final class ReplicaSwap {
     }
 
     private static String named(String replica, UUID id, String suffix) {
-        return ReplicaFolder.extended(replica, "." + id.toString().replace("-", "") + suffix);
+        return ReplicaFolder.withSuffix(replica, "." + id.toString().replace("-", "") + suffix);
     }
 
     /** First: the copy, whole and durable, is the log from now on. */
     public static void promote(Disk disk, Path to, String replica, UUID id) throws IOException {
         Path copy = future(to, replica, id);
         if (!named(replica, id, MOVED).startsWith(replica)) {
-            SmallFile.replace(disk, copy.resolve(WHOLE_NAME), replica);
+            SmallFile.replace(disk, copy.resolve(FULL_NAME_FILE), replica);
         }
         disk.rename(copy, to.resolve(named(replica, id, MOVED)));
         disk.syncDirectory(to);
@@ -54,17 +54,17 @@ public final class ReplicaSwap {
 
     /** Second: the old log is to go; returns under which name. */
     public static Path retire(Disk disk, Path from, String replica, UUID id) throws IOException {
-        Path doomed = from.resolve(named(replica, id, DELETED));
-        disk.rename(from.resolve(replica), doomed);
+        Path deletedPath = from.resolve(named(replica, id, DELETED));
+        disk.rename(from.resolve(replica), deletedPath);
         disk.syncDirectory(from);
-        return doomed;
+        return deletedPath;
     }
 
     /** Third: the copy takes the log's name. */
     public static void settle(Disk disk, Path to, String replica, UUID id) throws IOException {
         disk.rename(to.resolve(named(replica, id, MOVED)), to.resolve(replica));
         disk.syncDirectory(to);
-        disk.delete(to.resolve(replica).resolve(WHOLE_NAME));
+        disk.delete(to.resolve(replica).resolve(FULL_NAME_FILE));
     }
 
     /**
@@ -79,12 +79,12 @@ public final class ReplicaSwap {
                 String name = String.valueOf(entry.getFileName());
                 Matcher matcher = MOVED_REPLICA.matcher(name);
                 if (matcher.matches() && ReplicaFolder.replica(matcher.group(1)) != null && disk.isDirectory(entry)) {
-                    Path whole = entry.resolve(WHOLE_NAME);
+                    Path fullNameFile = entry.resolve(FULL_NAME_FILE);
                     finish(
                             disk,
                             directories,
                             entry,
-                            disk.exists(whole) ? SmallFile.read(disk, whole) : matcher.group(1));
+                            disk.exists(fullNameFile) ? SmallFile.read(disk, fullNameFile) : matcher.group(1));
                 }
             }
         }
@@ -96,17 +96,17 @@ public final class ReplicaSwap {
         for (Path directory : directories) {
             Path old = directory.resolve(replica);
             if (disk.exists(old)) {
-                disk.rename(old, directory.resolve(ReplicaFolder.extended(replica, id + DELETED)));
+                disk.rename(old, directory.resolve(ReplicaFolder.withSuffix(replica, id + DELETED)));
                 disk.syncDirectory(directory);
             }
         }
-        Path home = moved.resolveSibling(replica);
-        disk.rename(moved, home);
+        Path target = moved.resolveSibling(replica);
+        disk.rename(moved, target);
         for (Path directory : directories) {
-            if (home.startsWith(directory)) {
+            if (target.startsWith(directory)) {
                 disk.syncDirectory(directory);
             }
         }
-        disk.delete(home.resolve(WHOLE_NAME));
+        disk.delete(target.resolve(FULL_NAME_FILE));
     }
 }

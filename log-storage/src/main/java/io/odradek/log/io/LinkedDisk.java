@@ -26,20 +26,20 @@ public final class LinkedDisk extends WrappedDisk {
     /** By inode: all who have a file open move to its copy together. */
     private final Map<Object, LinkedFile> open = new HashMap<>();
 
-    private final Disk real;
+    private final Disk underlying;
 
-    public LinkedDisk(Disk real) {
-        super(real);
-        this.real = real;
+    public LinkedDisk(Disk underlying) {
+        super(underlying);
+        this.underlying = underlying;
     }
 
     /** Durably lets {@code segment} end after so many bytes, without touching its file. */
     public void pin(Path segment, long bytes) throws IOException {
-        WholeFile.replace(real, pinOf(segment), StandardCharsets.UTF_8.encode(bytes + "\n"));
+        WholeFile.replace(underlying, pinOf(segment), StandardCharsets.UTF_8.encode(bytes + "\n"));
     }
 
     public boolean isPinned(Path path) throws IOException {
-        return path.toString().endsWith(SEGMENT) && real.exists(pinOf(path));
+        return path.toString().endsWith(SEGMENT) && underlying.exists(pinOf(path));
     }
 
     private static Path pinOf(Path segment) {
@@ -52,10 +52,10 @@ public final class LinkedDisk extends WrappedDisk {
             if (mode == Mode.CREATE) {
                 unpin(path); // A crash may have come between the deletion of a segment and that of its pin.
             }
-            return real.open(path, mode);
+            return underlying.open(path, mode);
         }
         if (!isPinned(path) && (int) Files.getAttribute(path, "unix:nlink") == 1 && !isOpen(inode(path))) {
-            return real.open(path, mode);
+            return underlying.open(path, mode);
         }
         return share(path);
     }
@@ -69,9 +69,9 @@ public final class LinkedDisk extends WrappedDisk {
         LinkedFile file = open.get(inode);
         if (file == null || !file.retain()) {
             long length = length(path);
-            file = new LinkedFile(real, path, length, new LinkedFile.Names() {
+            file = new LinkedFile(underlying, path, length, new LinkedFile.Owner() {
                 @Override
-                public void exchange(Path copy) throws IOException {
+                public void replaceWithCopy(Path copy) throws IOException {
                     replace(path, inode, copy);
                 }
 
@@ -90,7 +90,7 @@ public final class LinkedDisk extends WrappedDisk {
     }
 
     private long length(Path path) throws IOException {
-        Optional<ByteBuffer> pin = WholeFile.read(real, pinOf(path), PIN_BYTES_MAX);
+        Optional<ByteBuffer> pin = WholeFile.read(underlying, pinOf(path), PIN_BYTES_MAX);
         try {
             return pin.isEmpty()
                     ? Long.MAX_VALUE
@@ -107,12 +107,12 @@ public final class LinkedDisk extends WrappedDisk {
 
     private synchronized void replace(Path path, Object inode, Path copy) throws IOException {
         open.remove(inode);
-        if (!real.exists(path) || !inode(path).equals(inode)) {
-            real.delete(copy); // Deleted or compacted meanwhile: it must not come back.
+        if (!underlying.exists(path) || !inode(path).equals(inode)) {
+            underlying.delete(copy); // Deleted or compacted meanwhile: it must not come back.
             return;
         }
-        real.rename(copy, path);
-        syncFolder(path);
+        underlying.rename(copy, path);
+        syncParent(path);
         unpin(path);
     }
 
@@ -120,7 +120,7 @@ public final class LinkedDisk extends WrappedDisk {
     public void rename(Path from, Path to) throws IOException {
         unpin(to);
         synchronized (this) {
-            real.rename(from, to);
+            underlying.rename(from, to);
         }
         unpin(from);
     }
@@ -128,17 +128,17 @@ public final class LinkedDisk extends WrappedDisk {
     @Override
     public void delete(Path path) throws IOException {
         // Freeing a large file takes long, and happens when its last handle closes: outside the lock.
-        try (DiskFile _ = held(path)) {
+        try (DiskFile _ = openIfRegularFile(path)) {
             synchronized (this) {
-                real.delete(path);
+                underlying.delete(path);
             }
         }
         unpin(path);
     }
 
-    private @Nullable DiskFile held(Path path) {
+    private @Nullable DiskFile openIfRegularFile(Path path) {
         try {
-            return Files.isRegularFile(path) ? real.open(path, Mode.READ) : null;
+            return Files.isRegularFile(path) ? underlying.open(path, Mode.READ) : null;
         } catch (IOException e) {
             return null; // It can be deleted all the same.
         }
@@ -146,12 +146,12 @@ public final class LinkedDisk extends WrappedDisk {
 
     private void unpin(Path path) throws IOException {
         if (isPinned(path)) {
-            real.delete(pinOf(path));
-            syncFolder(path);
+            underlying.delete(pinOf(path));
+            syncParent(path);
         }
     }
 
-    private void syncFolder(Path file) throws IOException {
-        real.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    private void syncParent(Path file) throws IOException {
+        underlying.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }
 }

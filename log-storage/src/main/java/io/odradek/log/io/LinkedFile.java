@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class LinkedFile implements DiskFile {
 
     /** What the disk does for it. */
-    interface Names {
+    interface Owner {
         /** Durably puts {@code copy} in the file's place. */
-        void exchange(Path copy) throws IOException;
+        void replaceWithCopy(Path copy) throws IOException;
 
         void closed(LinkedFile file);
     }
@@ -29,22 +29,22 @@ final class LinkedFile implements DiskFile {
     private final Disk disk;
     private final Path path;
     private final long length;
-    private final Names names;
+    private final Owner owner;
     private final DiskFile shared;
-    private final AtomicInteger holders = new AtomicInteger(1);
-    private volatile @Nullable DiskFile own;
+    private final AtomicInteger refCount = new AtomicInteger(1);
+    private volatile @Nullable DiskFile privateCopy;
 
-    LinkedFile(Disk disk, Path path, long length, Names names) throws IOException {
+    LinkedFile(Disk disk, Path path, long length, Owner owner) throws IOException {
         this.disk = disk;
         this.path = path;
         this.length = length;
-        this.names = names;
+        this.owner = owner;
         this.shared = disk.open(path, Disk.Mode.READ);
     }
 
     /** False when the last holder has closed it. */
     boolean retain() {
-        return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+        return refCount.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
 
     /** For one holder, who may close it more than once. */
@@ -61,12 +61,12 @@ final class LinkedFile implements DiskFile {
     }
 
     private DiskFile current() {
-        return Objects.requireNonNullElse(own, shared);
+        return Objects.requireNonNullElse(privateCopy, shared);
     }
 
     @Override
     public int read(ByteBuffer dst, long position) throws IOException {
-        DiskFile copy = own;
+        DiskFile copy = privateCopy;
         if (copy != null) {
             return copy.read(dst, position);
         }
@@ -89,43 +89,43 @@ final class LinkedFile implements DiskFile {
 
     @Override
     public long size() throws IOException {
-        DiskFile copy = own;
+        DiskFile copy = privateCopy;
         return copy != null ? copy.size() : Math.min(length, shared.size());
     }
 
     @Override
     public void write(ByteBuffer src, long position) throws IOException {
-        owned(Long.MAX_VALUE).write(src, position);
+        copyOnWrite(Long.MAX_VALUE).write(src, position);
     }
 
     @Override
     public void write(ByteBuffer[] sources, long position) throws IOException {
-        owned(Long.MAX_VALUE).write(sources, position);
+        copyOnWrite(Long.MAX_VALUE).write(sources, position);
     }
 
     @Override
     public void truncate(long size) throws IOException {
         if (size < size()) {
-            owned(size).truncate(size);
+            copyOnWrite(size).truncate(size);
         }
     }
 
-    private synchronized DiskFile owned(long bytesMax) throws IOException {
-        DiskFile copy = own;
+    private synchronized DiskFile copyOnWrite(long bytesMax) throws IOException {
+        DiskFile copy = privateCopy;
         if (copy != null) {
             return copy;
         }
-        Path draft = path.resolveSibling(path.getFileName() + ".copy.tmp");
-        copy = disk.open(draft, Disk.Mode.CREATE);
+        Path temporary = path.resolveSibling(path.getFileName() + ".copy.tmp");
+        copy = disk.open(temporary, Disk.Mode.CREATE);
         try {
             fill(copy, Math.min(bytesMax, size()));
-            names.exchange(draft);
+            owner.replaceWithCopy(temporary);
         } catch (IOException e) {
             copy.close();
-            disk.delete(draft);
+            disk.delete(temporary);
             throw e;
         }
-        own = copy;
+        privateCopy = copy;
         return copy;
     }
 
@@ -153,9 +153,9 @@ final class LinkedFile implements DiskFile {
 
     @Override
     public void close() throws IOException {
-        if (holders.decrementAndGet() == 0) {
-            names.closed(this);
-            try (DiskFile _ = own) {
+        if (refCount.decrementAndGet() == 0) {
+            owner.closed(this);
+            try (DiskFile _ = privateCopy) {
                 shared.close();
             }
         }

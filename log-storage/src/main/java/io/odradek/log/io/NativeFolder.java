@@ -31,15 +31,15 @@ public final class NativeFolder {
      * @return the chosen folder; empty when there is none
      */
     public static Optional<Path> choose(List<Path> others) {
-        Path usual = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
-        if (isFit(usual)) {
-            return Optional.of(usual);
+        Path tempDirectory = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
+        if (canLoadFrom(tempDirectory)) {
+            return Optional.of(tempDirectory);
         }
-        Optional<Path> chosen = others.stream().filter(NativeFolder::isFit).findFirst();
-        chosen.map(folder -> folder.toAbsolutePath().toString()).ifPresent(folder -> {
+        Optional<Path> chosen = others.stream().filter(NativeFolder::canLoadFrom).findFirst();
+        chosen.map(directory -> directory.toAbsolutePath().toString()).ifPresent(directory -> {
             for (String property : PROPERTIES) {
                 if (System.getProperty(property) == null) {
-                    System.setProperty(property, folder);
+                    System.setProperty(property, directory);
                 }
             }
         });
@@ -47,8 +47,8 @@ public final class NativeFolder {
     }
 
     /** The system calls no file executable that lies where it would not load one. */
-    private static boolean isFit(Path folder) {
-        Path probe = folder.resolve(
+    private static boolean canLoadFrom(Path directory) {
+        Path probe = directory.resolve(
                 ".odradek-%d-%d".formatted(ProcessHandle.current().pid(), System.nanoTime()));
         try {
             Files.createFile(probe, EXECUTABLE);

@@ -32,7 +32,7 @@ public final class NioDisk implements Disk {
             FileChannel direct = mode == Mode.BLOCKS ? direct(path) : null;
             return new NioFile(path, direct == null ? channel(path, mode) : direct, direct != null);
         } catch (FileSystemException e) {
-            throw SystemErrors.named(path, e);
+            throw SystemErrors.classify(path, e);
         }
     }
 
@@ -72,7 +72,7 @@ public final class NioDisk implements Disk {
         } catch (NoSuchFileException missing) {
             return List.of();
         } catch (FileSystemException e) {
-            throw SystemErrors.named(directory, e);
+            throw SystemErrors.classify(directory, e);
         }
     }
 
@@ -86,7 +86,7 @@ public final class NioDisk implements Disk {
         try {
             Files.createDirectories(directory);
         } catch (FileSystemException e) {
-            throw SystemErrors.named(directory, e);
+            throw SystemErrors.classify(directory, e);
         }
     }
 
@@ -95,7 +95,7 @@ public final class NioDisk implements Disk {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
-            throw SystemErrors.named(to, e);
+            throw SystemErrors.classify(to, e);
         }
     }
 
@@ -104,7 +104,7 @@ public final class NioDisk implements Disk {
         try {
             Files.deleteIfExists(path);
         } catch (FileSystemException e) {
-            throw SystemErrors.named(path, e);
+            throw SystemErrors.classify(path, e);
         }
     }
 
@@ -113,7 +113,7 @@ public final class NioDisk implements Disk {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (FileSystemException e) {
-            throw SystemErrors.named(directory, e);
+            throw SystemErrors.classify(directory, e);
         }
     }
 
@@ -122,7 +122,7 @@ public final class NioDisk implements Disk {
         try {
             return OptionalLong.of(Files.getLastModifiedTime(file).toMillis());
         } catch (FileSystemException e) {
-            throw SystemErrors.named(file, e);
+            throw SystemErrors.classify(file, e);
         }
     }
 

@@ -17,7 +17,7 @@ final class NioFile implements DiskFile {
      * The JDK copies a heap buffer into a thread's cached direct buffer of the same size; larger
      * writes go in pieces so that this cache stays small.
      */
-    private static final int HEAP_PIECE_BYTES = 1 << 20;
+    private static final int HEAP_CHUNK_BYTES = 1 << 20;
 
     private final Path path;
     private final FileChannel channel;
@@ -39,7 +39,7 @@ final class NioFile implements DiskFile {
         try {
             return channel.read(dst, position);
         } catch (IOException e) {
-            throw named(e, "read at position " + position);
+            throw classify(e, "read at position " + position);
         }
     }
 
@@ -48,9 +48,9 @@ final class NioFile implements DiskFile {
     public boolean isCached(long position, int bytes) {
         try (Arena arena = Arena.ofConfined()) {
             // To map beyond its end would make the file longer.
-            long there = Math.min(bytes, channel.size() - position);
-            return there <= 0
-                    || channel.map(FileChannel.MapMode.READ_ONLY, position, there, arena)
+            long available = Math.min(bytes, channel.size() - position);
+            return available <= 0
+                    || channel.map(FileChannel.MapMode.READ_ONLY, position, available, arena)
                             .isLoaded();
         } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
             return true;
@@ -64,12 +64,12 @@ final class NioFile implements DiskFile {
         try {
             while (src.position() < limit) {
                 if (!src.isDirect()) {
-                    src.limit(Math.min(limit, src.position() + HEAP_PIECE_BYTES));
+                    src.limit(Math.min(limit, src.position() + HEAP_CHUNK_BYTES));
                 }
                 at += channel.write(src, at);
             }
         } catch (IOException e) {
-            throw named(e, "write at position " + at);
+            throw classify(e, "write at position " + at);
         } finally {
             src.limit(limit);
         }
@@ -98,7 +98,7 @@ final class NioFile implements DiskFile {
                 }
             } catch (IOException e) {
                 channelPosition = -1;
-                throw named(e, "write at position " + position);
+                throw classify(e, "write at position " + position);
             }
         }
     }
@@ -116,7 +116,7 @@ final class NioFile implements DiskFile {
                 channel.truncate(size);
             }
         } catch (IOException e) {
-            throw named(e, "truncate to " + size);
+            throw classify(e, "truncate to " + size);
         }
     }
 
@@ -151,16 +151,16 @@ final class NioFile implements DiskFile {
 
     /** The JDK's message for a failed call on an open channel does not say which file it was. */
     @SuppressWarnings("ReferenceEquality") // Asks whether it was exchanged.
-    private IOException named(IOException e, String what) {
+    private IOException classify(IOException e, String operation) {
         String message = String.valueOf(e.getMessage());
-        IOException known = SystemErrors.named(path, e);
-        if (known != e) {
-            return known;
+        IOException classified = SystemErrors.classify(path, e);
+        if (classified != e) {
+            return classified;
         }
         if (e instanceof FileSystemException || message.equals("null")) {
             return e; // already names the file, or (a closed channel) its class says it all
         }
-        return new IOException("cannot " + what + " of " + path + ": " + message, e);
+        return new IOException("cannot " + operation + " of " + path + ": " + message, e);
     }
 
     @Override

@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class SharedFile {
 
     private final DiskFile file;
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
     /** Confined to its owner. */
-    private boolean cacheIsUnknown;
+    private boolean cacheCheckDisabled;
 
     /** The caller is the first holder. */
     public SharedFile(DiskFile file) {
@@ -28,23 +28,23 @@ public final class SharedFile {
 
     /** See {@link DiskFile#isCached}. For its owner. */
     boolean isCached(long position, int bytes) {
-        return cacheIsUnknown || file.isCached(position, bytes);
+        return cacheCheckDisabled || file.isCached(position, bytes);
     }
 
     /** From now on it counts as cached, for to ask does not help. For its owner. */
-    void neverSeemsWarm() {
-        cacheIsUnknown = true;
+    void disableCacheCheck() {
+        cacheCheckDisabled = true;
     }
 
     /** Only by somebody who knows that a holder exists. */
     public SharedFile retain() {
-        int before = holders.getAndIncrement();
+        int before = refCount.getAndIncrement();
         Invariants.check(before > 0, "a closed file was retained");
         return this;
     }
 
     public void release() throws IOException {
-        int left = holders.decrementAndGet();
+        int left = refCount.decrementAndGet();
         Invariants.check(left >= 0, "a file was released too often");
         if (left == 0) {
             file.close();

@@ -28,20 +28,20 @@ final class SystemErrors {
     }
 
     /** An error with its numbers on Linux and macOS, and its English names. */
-    private record Known(Kind kind, int linux, int mac, List<String> names) {}
+    private record Errno(Kind kind, int linux, int mac, List<String> names) {}
 
-    private static final List<Known> KNOWN = List.of(
-            known(Kind.FULL, 28, 28, "No space left on device"),
-            known(Kind.FULL, 122, 69, "Disk quota exceeded", "Disc quota exceeded", "Quota exceeded"),
-            known(Kind.OPEN_FILES, 24, 24, "Too many open files", "No file descriptors available"),
-            known(Kind.OPEN_FILES, 23, 23, "Too many open files in system"),
-            known(Kind.PATH, 1, 1, "Operation not permitted"),
-            known(Kind.PATH, 16, 16, "Device or resource busy", "Resource busy"),
-            known(Kind.PATH, 20, 20, "Not a directory"),
-            known(Kind.PATH, 21, 21, "Is a directory"),
-            known(Kind.PATH, 36, 63, "File name too long", "Filename too long"),
-            known(Kind.PATH, 39, 66, "Directory not empty"),
-            known(
+    private static final List<Errno> ERRNOS = List.of(
+            errno(Kind.FULL, 28, 28, "No space left on device"),
+            errno(Kind.FULL, 122, 69, "Disk quota exceeded", "Disc quota exceeded", "Quota exceeded"),
+            errno(Kind.OPEN_FILES, 24, 24, "Too many open files", "No file descriptors available"),
+            errno(Kind.OPEN_FILES, 23, 23, "Too many open files in system"),
+            errno(Kind.PATH, 1, 1, "Operation not permitted"),
+            errno(Kind.PATH, 16, 16, "Device or resource busy", "Resource busy"),
+            errno(Kind.PATH, 20, 20, "Not a directory"),
+            errno(Kind.PATH, 21, 21, "Is a directory"),
+            errno(Kind.PATH, 36, 63, "File name too long", "Filename too long"),
+            errno(Kind.PATH, 39, 66, "Directory not empty"),
+            errno(
                     Kind.PATH,
                     40,
                     62,
@@ -49,47 +49,47 @@ final class SystemErrors {
                     "Too many symbolic links",
                     "Symbolic link loop"));
 
-    private static final Map<String, Kind> WORDS = new HashMap<>();
+    private static final Map<String, Kind> KINDS_BY_MESSAGE = new HashMap<>();
 
-    /** Whether {@link #WORDS} has those of this system. */
-    private static final boolean UNDERSTOOD;
+    /** Whether {@link #KINDS_BY_MESSAGE} has those of this system. */
+    private static final boolean MESSAGES_KNOWN;
 
     static {
-        for (Known known : KNOWN) {
-            for (String name : known.names) {
-                WORDS.put(name, known.kind);
+        for (Errno errno : ERRNOS) {
+            for (String name : errno.names) {
+                KINDS_BY_MESSAGE.put(name, errno.kind);
             }
         }
         // At once: when no more files may be opened it would be too late to load what it takes.
-        UNDERSTOOD = WORDS.containsKey(wordsOfAnError()) || learn();
+        MESSAGES_KNOWN = KINDS_BY_MESSAGE.containsKey(sampleErrorMessage()) || loadLocalizedMessages();
     }
 
     private SystemErrors() {}
 
-    private static Known known(Kind kind, int linux, int mac, String... names) {
-        return new Known(kind, linux, mac, List.of(names));
+    private static Errno errno(Kind kind, int linux, int mac, String... names) {
+        return new Errno(kind, linux, mac, List.of(names));
     }
 
     /** Learns what there is to learn, before it is needed. */
     static void load() {}
 
     /** Brings about an error that harms nothing. */
-    private static String wordsOfAnError() {
+    private static String sampleErrorMessage() {
         try {
             Files.newByteChannel(Path.of("/dev/null/none")).close();
             return "";
         } catch (IOException e) {
-            return words(e);
+            return errorMessage(e);
         }
     }
 
     @SuppressWarnings("CatchingUnchecked") // Whatever native calls may throw where they are denied.
-    private static boolean learn() {
+    private static boolean loadLocalizedMessages() {
         boolean mac = System.getProperty("os.name", "").startsWith("Mac");
         try {
-            SystemWords system = new SystemWords();
-            for (Known known : KNOWN) {
-                WORDS.put(system.of(mac ? known.mac : known.linux), known.kind);
+            ErrnoMessages system = new ErrnoMessages();
+            for (Errno errno : ERRNOS) {
+                KINDS_BY_MESSAGE.put(system.of(mac ? errno.mac : errno.linux), errno.kind);
             }
             return true;
         } catch (Throwable e) {
@@ -97,7 +97,7 @@ final class SystemErrors {
         }
     }
 
-    private static String words(IOException failure) {
+    private static String errorMessage(IOException failure) {
         String reason = failure instanceof FileSystemException named ? named.getReason() : failure.getMessage();
         return reason == null ? "" : reason.replace(LINK_SUFFIX, "");
     }
@@ -106,26 +106,26 @@ final class SystemErrors {
      * {@code failure} by the type that says what it is, where the JDK has none for it: {@link
      * DiskFullException}, {@link OpenFilesException} or {@link BlockedPathException}; else itself.
      */
-    static IOException named(Path path, IOException failure) {
-        String words = words(failure);
-        Kind kind = WORDS.getOrDefault(words, Kind.OTHER);
-        if (kind == Kind.OTHER && !UNDERSTOOD && !words.isEmpty() && hasNoRoom(path)) {
+    static IOException classify(Path path, IOException failure) {
+        String message = errorMessage(failure);
+        Kind kind = KINDS_BY_MESSAGE.getOrDefault(message, Kind.OTHER);
+        if (kind == Kind.OTHER && !MESSAGES_KNOWN && !message.isEmpty() && hasNoFreeSpace(path)) {
             kind = Kind.FULL;
         }
         return switch (kind) {
-            case FULL -> new DiskFullException(path, words, failure);
+            case FULL -> new DiskFullException(path, message, failure);
             case OPEN_FILES -> new OpenFilesException(path, failure);
-            case PATH -> new BlockedPathException(path, words, failure);
+            case PATH -> new BlockedPathException(path, message, failure);
             case OTHER -> failure;
         };
     }
 
     /** The next best to the system's word for it. */
-    private static boolean hasNoRoom(Path path) {
+    private static boolean hasNoFreeSpace(Path path) {
         try {
             Path parent = path.getParent();
-            Path there = parent == null || Files.exists(path) ? path : parent;
-            return Files.getFileStore(there).getUsableSpace() == 0;
+            Path existing = parent == null || Files.exists(path) ? path : parent;
+            return Files.getFileStore(existing).getUsableSpace() == 0;
         } catch (IOException e) {
             return false;
         }

@@ -28,13 +28,13 @@ public record ThreadTimes(Thread thread, Optional<Path> proc) {
 
     /** The caller's thread. */
     public static ThreadTimes ofThisThread() {
-        Optional<Path> folder = Optional.empty();
+        Optional<Path> directory = Optional.empty();
         try {
-            folder = Optional.of(Path.of("/proc").resolve(Files.readSymbolicLink(SELF)));
+            directory = Optional.of(Path.of("/proc").resolve(Files.readSymbolicLink(SELF)));
         } catch (IOException | RuntimeException e) {
             // No Linux: what this thread does stays unknown.
         }
-        return new ThreadTimes(Thread.currentThread(), folder);
+        return new ThreadTimes(Thread.currentThread(), directory);
     }
 
     /** Zeros where the system does not tell. */

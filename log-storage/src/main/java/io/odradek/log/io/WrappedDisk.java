@@ -14,125 +14,125 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class WrappedDisk implements Disk {
 
-    private final Disk real;
+    private final Disk delegate;
 
-    protected WrappedDisk(Disk real) {
-        this.real = real;
+    protected WrappedDisk(Disk delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
-        return real.open(path, mode);
+        return delegate.open(path, mode);
     }
 
     @Override
     public boolean exists(Path path) throws IOException {
-        return real.exists(path);
+        return delegate.exists(path);
     }
 
     @Override
     public List<Path> list(Path directory) throws IOException {
-        return real.list(directory);
+        return delegate.list(directory);
     }
 
     @Override
     public boolean isDirectory(Path path) throws IOException {
-        return real.isDirectory(path);
+        return delegate.isDirectory(path);
     }
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        real.createDirectories(directory);
+        delegate.createDirectories(directory);
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        real.rename(from, to);
+        delegate.rename(from, to);
     }
 
     @Override
     public void delete(Path path) throws IOException {
-        real.delete(path);
+        delegate.delete(path);
     }
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        real.syncDirectory(directory);
+        delegate.syncDirectory(directory);
     }
 
     @Override
     public OptionalLong writtenMs(Path file) throws IOException {
-        return real.writtenMs(file);
+        return delegate.writtenMs(file);
     }
 
     @Override
     public long usableBytes(Path path) throws IOException {
-        return real.usableBytes(path);
+        return delegate.usableBytes(path);
     }
 
     @Override
     public long totalBytes(Path path) throws IOException {
-        return real.totalBytes(path);
+        return delegate.totalBytes(path);
     }
 
     /** An open file that does so. */
     public abstract static class File implements DiskFile {
 
-        private final DiskFile real;
+        private final DiskFile delegate;
 
-        protected File(DiskFile real) {
-            this.real = real;
+        protected File(DiskFile delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void sync() throws IOException {
-            real.sync();
+            delegate.sync();
         }
 
         @Override
         public int read(ByteBuffer dst, long position) throws IOException {
-            return real.read(dst, position);
+            return delegate.read(dst, position);
         }
 
         @Override
         public boolean isCached(long position, int bytes) {
-            return real.isCached(position, bytes);
+            return delegate.isCached(position, bytes);
         }
 
         @Override
         public void write(ByteBuffer src, long position) throws IOException {
-            real.write(src, position);
+            delegate.write(src, position);
         }
 
         @Override
         public void write(ByteBuffer[] sources, long position) throws IOException {
-            real.write(sources, position);
+            delegate.write(sources, position);
         }
 
         @Override
         public @Nullable FileChannel sendable() {
-            return real.sendable();
+            return delegate.sendable();
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            real.truncate(size);
+            delegate.truncate(size);
         }
 
         @Override
         public long size() throws IOException {
-            return real.size();
+            return delegate.size();
         }
 
         @Override
         public void close() throws IOException {
-            real.close();
+            delegate.close();
         }
 
         /** Messages name the file, not what is around it. */
         @Override
         public String toString() {
-            return real.toString();
+            return delegate.toString();
         }
     }
 }

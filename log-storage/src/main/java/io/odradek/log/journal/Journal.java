@@ -3,7 +3,7 @@ package io.odradek.log.journal;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.OpenFilesException;
-import io.odradek.log.io.Syncs;
+import io.odradek.log.io.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,11 +31,11 @@ public final class Journal {
     private final Path path;
     private volatile boolean fileIsDurable;
     private final AtomicLong tickets = new AtomicLong();
-    private volatile @Nullable Backlog backlog;
-    private volatile @Nullable JournalUpkeep upkeep;
-    private volatile Consumer<IOException> failed = _ -> {};
+    private volatile @Nullable JournalBacklog backlog;
+    private volatile @Nullable JournalMaintenance upkeep;
+    private volatile Consumer<IOException> onFailure = _ -> {};
     private volatile @Nullable IOException failure;
-    private @Nullable Appender appender;
+    private @Nullable JournalAppender appender;
 
     /** Takes bytes that belong at {@code position} of a segment. */
     public interface Sink {
@@ -48,14 +48,14 @@ public final class Journal {
         this.disk = disk;
         this.directory = directory;
         this.path = directory.resolve(NAME);
-        this.backlog = new Backlog(disk, path);
+        this.backlog = new JournalBacklog(disk, path);
     }
 
     /** Hands over what an earlier process wrote under {@code ticket}, from a position of a segment on, up to the first gap. */
     public void replay(long ticket, long baseOffset, int from, Sink sink) throws IOException {
-        Backlog left = backlog;
-        if (left != null) {
-            left.replay(ticket, baseOffset, from, sink);
+        JournalBacklog previous = backlog;
+        if (previous != null) {
+            previous.replay(ticket, baseOffset, from, sink);
         }
     }
 
@@ -63,22 +63,22 @@ public final class Journal {
      * No log needs what an earlier process left: that is deleted, and pieces are taken from now on.
      *
      * @param io where the file grows and segments are synced
-     * @param failed told, on any thread, when the disk fails
+     * @param onFailure told, on any thread, when the disk fails
      */
-    public void begin(JournalConfig config, Executor io, Consumer<IOException> failed) throws IOException {
+    public void begin(JournalConfig config, Executor io, Consumer<IOException> onFailure) throws IOException {
         backlog = null;
         disk.delete(path);
-        this.failed = failed;
+        this.onFailure = onFailure;
         tickets.set(config.firstTicket());
-        if (Ring.partBytes(config.bytesMax()) > 0) {
-            upkeep = new JournalUpkeep(disk, directory, path, config.bytesMax(), io, this::broke);
+        if (JournalRing.partBytes(config.bytesMax()) > 0) {
+            upkeep = new JournalMaintenance(disk, directory, path, config.bytesMax(), io, this::onFailure);
         }
     }
 
     /** The position up to which the previous process had flushed a segment, as far as its entries show. Blocks. */
     public long backlogEnd(long ticket, long baseOffset) throws IOException {
-        Backlog left = backlog;
-        return left == null ? 0 : left.end(ticket, baseOffset);
+        JournalBacklog previous = backlog;
+        return previous == null ? 0 : previous.end(ticket, baseOffset);
     }
 
     /** Blocks. */
@@ -101,17 +101,17 @@ public final class Journal {
 
     /** A number under which one log writes until it is truncated or closed. The first has the file made. */
     public long ticket() {
-        JournalUpkeep working = upkeep;
-        if (working != null) {
-            working.wake();
+        JournalMaintenance activeUpkeep = upkeep;
+        if (activeUpkeep != null) {
+            activeUpkeep.wake();
         }
         return tickets.getAndIncrement();
     }
 
     /** Whether a piece of so many bytes is worth offering. */
     public boolean takes(int length) {
-        JournalUpkeep working = upkeep;
-        return working != null && length <= Math.min(Entry.LENGTH_MAX, working.partBytes() / 2);
+        JournalMaintenance activeUpkeep = upkeep;
+        return activeUpkeep != null && length <= Math.min(JournalEntry.LENGTH_MAX, activeUpkeep.partBytes() / 2);
     }
 
     /**
@@ -120,42 +120,42 @@ public final class Journal {
      * @return how many, from the first on; for the others there is no room
      */
     public synchronized int write(List<Piece> pieces) throws IOException {
-        requireSound();
-        JournalUpkeep working = upkeep;
-        if (working == null || pieces.isEmpty()) {
+        requireHealthy();
+        JournalMaintenance activeUpkeep = upkeep;
+        if (activeUpkeep == null || pieces.isEmpty()) {
             return 0;
         }
         try {
-            return write(pieces, working);
+            return write(pieces, activeUpkeep);
         } catch (DiskFullException | OpenFilesException e) {
             // File systems that never write in place need room for every block. What follows begins a part of its own.
             closeFile();
             return 0;
         } catch (IOException e) {
-            broke(e);
+            onFailure(e);
             throw e;
         } finally {
-            working.wake();
+            activeUpkeep.wake();
         }
     }
 
-    private int write(List<Piece> pieces, JournalUpkeep working) throws IOException {
-        Appender to = appender;
+    private int write(List<Piece> pieces, JournalMaintenance activeUpkeep) throws IOException {
+        JournalAppender to = appender;
         if (to == null) {
-            to = new Appender(disk.open(path, Disk.Mode.BLOCKS), working.partBytes());
+            to = new JournalAppender(disk.open(path, Disk.Mode.BLOCKS), activeUpkeep.partBytes());
             appender = to;
         }
         int taken = 0;
         for (Piece piece : pieces) {
             if (!to.fits(piece)) {
-                long next = working.advance();
+                long next = activeUpkeep.advance();
                 if (next < 0) {
                     break;
                 }
                 to.beginPart(next);
             }
             to.add(piece);
-            working.holds(piece);
+            activeUpkeep.noteWritten(piece);
             taken++;
         }
         to.commit();
@@ -164,9 +164,9 @@ public final class Journal {
 
     /** Its log has synced {@code segment}, and no piece of it is under way. */
     public void synced(Path segment) {
-        JournalUpkeep working = upkeep;
-        if (working != null) {
-            working.paid(segment);
+        JournalMaintenance activeUpkeep = upkeep;
+        if (activeUpkeep != null) {
+            activeUpkeep.noteSegmentSynced(segment);
         }
     }
 
@@ -174,7 +174,7 @@ public final class Journal {
      * Throws what a sync in this directory has failed with. The system may have forgotten pages then,
      * and tells only the first who asks.
      */
-    public void requireSound() throws IOException {
+    public void requireHealthy() throws IOException {
         IOException known = failure;
         if (known != null) {
             throw new IOException(known.getMessage(), known);
@@ -186,15 +186,15 @@ public final class Journal {
         if (failure == null) {
             failure = cause;
         }
-        JournalUpkeep working = upkeep;
-        if (working != null) {
-            working.end();
+        JournalMaintenance activeUpkeep = upkeep;
+        if (activeUpkeep != null) {
+            activeUpkeep.stop();
         }
     }
 
-    private void broke(IOException cause) {
+    private void onFailure(IOException cause) {
         halt(cause);
-        failed.accept(cause);
+        onFailure.accept(cause);
     }
 
     /**
@@ -202,23 +202,23 @@ public final class Journal {
      *     not be opened still needs it
      */
     public synchronized void close(boolean clean) throws IOException {
-        JournalUpkeep working = upkeep;
+        JournalMaintenance activeUpkeep = upkeep;
         upkeep = null;
-        if (working != null) {
-            working.end();
+        if (activeUpkeep != null) {
+            activeUpkeep.stop();
         }
         closeFile();
         if (clean && backlog == null && failure == null) {
             // A log may have been put down before, as on its way to another directory.
-            for (Path segment : working == null ? List.<Path>of() : working.unsynced()) {
-                Syncs.byName(disk, segment);
+            for (Path segment : activeUpkeep == null ? List.<Path>of() : activeUpkeep.unsynced()) {
+                Fsync.byPath(disk, segment);
             }
             disk.delete(path);
         }
     }
 
     private void closeFile() throws IOException {
-        Appender open = appender;
+        JournalAppender open = appender;
         appender = null;
         if (open != null) {
             open.close();

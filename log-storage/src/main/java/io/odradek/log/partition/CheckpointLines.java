@@ -45,10 +45,10 @@ final class CheckpointLines {
         }
     }
 
-    private static LogException malformed(Path path, String why) {
+    private static LogException malformed(Path path, String reason) {
         return new LogException(
                 LogException.Category.CORRUPT,
-                path + " cannot be read: " + why + "; restore it or delete it to have it rebuilt",
+                path + " cannot be read: " + reason + "; restore it or delete it to have it rebuilt",
                 null);
     }
 }

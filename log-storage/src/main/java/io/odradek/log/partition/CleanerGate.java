@@ -1,6 +1,6 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.clean.CleanLimits;
+import io.odradek.log.clean.CompactionLimits;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.KeyScan;
@@ -18,8 +18,8 @@ final class CleanerGate {
         removableBelow = offset;
     }
 
-    CleanLimits limits(LogParts parts, CleanRules rules, long nowMs) {
-        return new CleanLimits(
+    CompactionLimits limits(LogState parts, CleanRules rules, long nowMs) {
+        return new CompactionLimits(
                 parts.offsets.logStart(),
                 markersBelow,
                 removableBelow,
@@ -46,7 +46,7 @@ final class CleanerGate {
     }
 
     /** A scan for keys has ended at {@code offset}. */
-    void scanned(long offset, KeyScan keys, CleanLimits limits) {
+    void scanned(long offset, KeyScan keys, CompactionLimits limits) {
         stalledAt = offset;
         markersScannedTo = keys.awaitsMarker() ? limits.markersBelow() : -1;
         heldUntilMs = keys.heldUntilMs();

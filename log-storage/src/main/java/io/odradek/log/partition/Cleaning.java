@@ -1,6 +1,6 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.clean.CleanLimits;
+import io.odradek.log.clean.CompactionLimits;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.CleanWork;
@@ -39,24 +39,24 @@ public final class Cleaning {
         SCAN,
         COPY,
         ANNOUNCE,
-        EXCHANGE,
+        SWAP,
         SETTLE,
-        TIDY
+        CLEANUP
     }
 
     /** Segments that become one. */
     private record Group(List<Long> bases, long end) {}
 
-    private final LogParts parts;
+    private final LogState parts;
     private final CleanPlan.Clean plan;
     private final CleanRules rules;
-    private final CleanLimits limits;
+    private final CompactionLimits limits;
     private final KeyScan keys;
     private final CleanWork work;
     private final long truncations;
     private Phase phase = Phase.SCAN;
     private State state = State.RUNNING;
-    private State ending = State.DONE;
+    private State finalState = State.DONE;
     private long cursor;
     private @Nullable Group group;
     private @Nullable SegmentSwap announced;
@@ -64,7 +64,7 @@ public final class Cleaning {
     private @Nullable Exception failure;
     private volatile boolean cancelled;
 
-    Cleaning(LogParts parts, CleanPlan.Clean plan, CleanRules rules, OffsetMap map, long nowMs) {
+    Cleaning(LogState parts, CleanPlan.Clean plan, CleanRules rules, OffsetMap map, long nowMs) {
         this.parts = parts;
         this.plan = plan;
         this.rules = rules;
@@ -90,8 +90,8 @@ public final class Cleaning {
             return null;
         }
         boolean stopped = cancelled || parts.truncation.count() != truncations || !parts.health.isUsable();
-        if (stopped && phase != Phase.TIDY) {
-            tidy(State.VOID);
+        if (stopped && phase != Phase.CLEANUP) {
+            beginCleanup(State.VOID);
         }
         try {
             running = step();
@@ -99,10 +99,10 @@ public final class Cleaning {
             throw e;
         } catch (IOException e) {
             failed(e);
-            running = step(this::tidyUp);
+            running = step(this::cleanUp);
         }
         if (running == null) {
-            state = ending;
+            state = finalState;
         }
         return running;
     }
@@ -112,9 +112,9 @@ public final class Cleaning {
             case SCAN -> scan();
             case COPY -> copy();
             case ANNOUNCE -> announce();
-            case EXCHANGE -> exchange();
+            case SWAP -> swapSegments();
             case SETTLE -> throw new IllegalStateException("settled by its step");
-            case TIDY -> ending == State.DONE ? null : step(this::tidyUp);
+            case CLEANUP -> finalState == State.DONE ? null : step(this::cleanUp);
         };
     }
 
@@ -126,35 +126,35 @@ public final class Cleaning {
     public void done(CleaningStep step) throws LogException {
         Invariants.check(step == running, "a cleaning step that was not given out");
         running = null;
-        @Nullable Exception broken = step.failure();
+        @Nullable Exception error = step.failure();
         switch (phase) {
             case SCAN, ANNOUNCE -> {
-                if (broken != null) {
-                    failed(broken);
+                if (error != null) {
+                    failed(error);
                 }
             }
             case COPY -> {
-                if (broken != null) {
-                    failed(broken);
+                if (error != null) {
+                    failed(error);
                 } else if (work.isGroupDone()) {
                     phase = work.isGroupChanged() ? Phase.ANNOUNCE : Phase.COPY;
                     group = phase == Phase.COPY ? null : group;
                 }
             }
-            case EXCHANGE -> requireDurable(broken);
+            case SWAP -> requireDurable(error);
             case SETTLE -> {
                 parts.swap = null;
                 group = null;
                 phase = Phase.COPY;
-                requireDurable(broken);
+                requireDurable(error);
             }
-            case TIDY -> {
+            case CLEANUP -> {
                 if (announced != null) {
                     parts.swap = null;
                     announced = null;
-                    requireDurable(broken);
+                    requireDurable(error);
                 }
-                state = ending;
+                state = finalState;
             }
         }
     }
@@ -186,14 +186,14 @@ public final class Cleaning {
             int first = firstFrom(cursor);
             boolean stalled = work.to() <= plan.from() && plan.from() < plan.to();
             if (stalled || parts.segments.baseOffset(first) >= work.to() || first == parts.segments.count() - 1) {
-                parts.cleaned.reached(work.to());
+                parts.cleaned.advanceTo(work.to());
                 if (plan.from() < plan.to()) {
                     parts.gate.scanned(work.to(), keys, limits);
                 }
                 if (!stalled) {
                     parts.gate.withheld(work.lastWithheld());
                 }
-                phase = Phase.TIDY;
+                phase = Phase.CLEANUP;
                 return null;
             }
             Group next = groupFrom(first);
@@ -220,7 +220,7 @@ public final class Cleaning {
     /** Recovery may start from any snapshot. A transaction that is open there would stay open for ever without its marker. */
     private void keepMarkersFor(List<Long> snapshots) throws IOException {
         for (long offset : snapshots) {
-            for (ProducerSnapshot.Producer producer : ProducerSnapshots.read(parts.disk, parts.directory, offset)) {
+            for (ProducerSnapshot.Producer producer : ProducerSnapshotFiles.read(parts.disk, parts.directory, offset)) {
                 if (producer.transactionStart() >= 0) {
                     work.keepMarker(producer.producerId(), offset);
                 }
@@ -256,38 +256,38 @@ public final class Cleaning {
 
     private CleaningStep announce() throws IOException {
         work.taken();
-        Group made = made();
-        if (parts.segments.find(made.bases, made.end) < 0) {
-            return skip(made);
+        Group copied = currentGroup();
+        if (parts.segments.find(copied.bases, copied.end) < 0) {
+            return skip(copied);
         }
-        SegmentSwap swap = new SegmentSwap(parts.disk, parts.directory, made.bases, made.end);
+        SegmentSwap swap = new SegmentSwap(parts.disk, parts.directory, copied.bases, copied.end);
         parts.swap = swap;
         announced = swap;
         swap.announce();
-        phase = Phase.EXCHANGE;
+        phase = Phase.SWAP;
         return step(() -> {
             parts.disk.syncDirectory(parts.directory);
             return 0;
         });
     }
 
-    private CleaningStep exchange() throws IOException {
-        Group made = made();
+    private CleaningStep swapSegments() throws IOException {
+        Group copied = currentGroup();
         SegmentSwap swap = swap();
-        int first = parts.segments.find(made.bases, made.end);
+        int first = parts.segments.find(copied.bases, copied.end);
         if (first < 0) {
             swap.withdraw();
             announced = null;
             parts.swap = null;
-            return skip(made);
+            return skip(copied);
         }
         announced = null;
         try {
             swap.rename();
-            parts.dirty.sealed.removeAll(parts.segments.replace(first, made.bases.size()));
-            parts.snapshots.deleteAt(gathered(made));
+            parts.dirty.sealed.removeAll(parts.segments.replace(first, copied.bases.size()));
+            parts.snapshots.deleteAt(mergedBaseOffsets(copied));
         } catch (IOException e) {
-            throw parts.health.failedForGood(e, "exchange segments of");
+            throw parts.health.failedPermanently(e, "exchange segments of");
         }
         phase = Phase.SETTLE;
         return step(() -> {
@@ -297,24 +297,24 @@ public final class Cleaning {
     }
 
     /** Where segments began that are in the first of their group now; the last checkpoint stays. */
-    private List<Long> gathered(Group made) {
-        return made.bases.stream()
+    private List<Long> mergedBaseOffsets(Group copied) {
+        return copied.bases.stream()
                 .skip(1)
                 .filter(base -> base != parts.offsets.savedRecoveryPoint())
                 .toList();
     }
 
     /** Retention has deleted some of its segments, so the copy is of no use. The others still have to be compacted. */
-    private CleaningStep skip(Group made) {
+    private CleaningStep skip(Group copied) {
         work.restartCopies();
         cursor = parts.segments.baseOffset(0);
         group = null;
         phase = Phase.COPY;
-        long base = made.bases.getFirst();
+        long base = copied.bases.getFirst();
         return step(() -> work.discard(base));
     }
 
-    private Group made() {
+    private Group currentGroup() {
         if (group == null) {
             throw new IllegalStateException("no group was copied");
         }
@@ -349,18 +349,18 @@ public final class Cleaning {
         }
     }
 
-    private void tidy(State end) {
-        ending = end;
-        phase = Phase.TIDY;
+    private void beginCleanup(State end) {
+        finalState = end;
+        phase = Phase.CLEANUP;
     }
 
-    private long tidyUp() throws IOException {
+    private long cleanUp() throws IOException {
         work.close();
         if (announced != null) {
             announced.withdraw();
         }
-        Group left = group;
-        return left == null ? 0 : work.discard(left.bases.getFirst());
+        Group unfinished = group;
+        return unfinished == null ? 0 : work.discard(unfinished.bases.getFirst());
     }
 
     private void failed(Exception e) {
@@ -368,15 +368,15 @@ public final class Cleaning {
             failure = e;
         }
         // A truncation may have removed bytes that a step was reading.
-        tidy(parts.truncation.count() == truncations ? State.FAILED : State.VOID);
+        beginCleanup(parts.truncation.count() == truncations ? State.FAILED : State.VOID);
     }
 
     /** Which names the disk has must be known. */
-    private void requireDurable(@Nullable Exception broken) throws LogException {
-        if (broken instanceof IOException e) {
-            throw parts.health.failedForGood(e, "sync the directory of");
+    private void requireDurable(@Nullable Exception error) throws LogException {
+        if (error instanceof IOException e) {
+            throw parts.health.failedPermanently(e, "sync the directory of");
         }
-        if (broken instanceof RuntimeException e) {
+        if (error instanceof RuntimeException e) {
             throw e;
         }
     }

@@ -9,10 +9,10 @@ public final class CorruptLogException extends LogException {
     private final transient Path file;
     private final long position;
 
-    CorruptLogException(Path file, long position, String what, @Nullable Throwable cause) {
+    CorruptLogException(Path file, long position, String description, @Nullable Throwable cause) {
         super(
                 Category.CORRUPT,
-                what
+                description
                         + " in "
                         + file
                         + " at position "

@@ -27,7 +27,7 @@ final class EpochHistory {
     private long version;
     private long savedVersion;
     private long verifiableFrom;
-    private @Nullable EpochHistory frozen;
+    private @Nullable EpochHistory cachedCopy;
 
     /** Grows with every change. */
     long version() {
@@ -39,7 +39,7 @@ final class EpochHistory {
         return version == savedVersion;
     }
 
-    void saved(long savedAsOf) {
+    void markSaved(long savedAsOf) {
         savedVersion = savedAsOf;
     }
 
@@ -125,13 +125,13 @@ final class EpochHistory {
 
     /** A copy that stays as it is. */
     EpochHistory copy() {
-        EpochHistory copy = frozen;
+        EpochHistory copy = cachedCopy;
         if (copy == null || copy.version != version) {
             copy = new EpochHistory();
             copy.entries.addAll(entries);
             copy.version = version;
             copy.verifiableFrom = verifiableFrom;
-            frozen = copy;
+            cachedCopy = copy;
         }
         return copy;
     }

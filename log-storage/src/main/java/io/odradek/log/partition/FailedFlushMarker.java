@@ -25,11 +25,11 @@ public final class FailedFlushMarker {
     private FailedFlushMarker() {}
 
     /** The process is about to end. */
-    public static void leave(Disk disk, Path logDirectory) throws IOException {
+    public static void create(Disk disk, Path logDirectory) throws IOException {
         disk.open(logDirectory.resolve(NAME), Disk.Mode.CREATE).close();
     }
 
-    public static boolean isIn(Disk disk, Path logDirectory) throws IOException {
+    public static boolean exists(Disk disk, Path logDirectory) throws IOException {
         return disk.exists(logDirectory.resolve(NAME));
     }
 
@@ -38,7 +38,7 @@ public final class FailedFlushMarker {
      *
      * @throws IOException when the disk fails again
      */
-    public static void heal(Disk disk, Path partition, long recoveryPoint) throws IOException {
+    public static void rewriteUnflushed(Disk disk, Path partition, long recoveryPoint) throws IOException {
         List<Path> segments = disk.list(partition).stream()
                 .filter(file -> SegmentFiles.offset(file, SegmentFiles.LOG).isPresent())
                 .toList();

@@ -22,9 +22,9 @@ public final class FlushTask {
     private final Disk disk;
     private final Path directory;
     private final @Nullable Journal journal;
-    private final Reach reach;
+    private final LogPosition position;
     private final List<SharedFile> files;
-    private final Beside beside;
+    private final AuxiliaryWrites auxiliary;
     private final @Nullable Piece piece;
     private boolean synced;
     private boolean journaled;
@@ -37,7 +37,7 @@ public final class FlushTask {
      * @param truncations how many there had been
      * @param checkpoint whether recovery is to begin at this end
      */
-    record Reach(long endOffset, JournalTicket.Place end, long truncations, boolean checkpoint) {}
+    record LogPosition(long endOffset, JournalTicket.SegmentPosition end, long truncations, boolean checkpoint) {}
 
     /**
      * What is to be written beside the log itself.
@@ -48,14 +48,14 @@ public final class FlushTask {
      * @param producers a snapshot of them, where one is due
      * @param indexed base offsets of the segments whose {@link SegmentChecksums} need an update
      */
-    record Beside(
+    record AuxiliaryWrites(
             List<Path> directories,
             @Nullable List<EpochHistory.Entry> epochs,
             long epochVersion,
             @Nullable ByteBuffer producers,
             JournalTicket.Change ticket,
             List<Long> indexed) {
-        static final Beside NOTHING = new Beside(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of());
+        static final AuxiliaryWrites NONE = new AuxiliaryWrites(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of());
     }
 
     /**
@@ -63,28 +63,28 @@ public final class FlushTask {
      *
      * @param piece all that is to be made durable, where the journal would take it
      */
-    FlushTask(LogParts log, Reach reach, List<SharedFile> files, Beside beside, @Nullable Piece piece) {
+    FlushTask(LogState log, LogPosition position, List<SharedFile> files, AuxiliaryWrites auxiliary, @Nullable Piece piece) {
         this.disk = log.disk;
         this.directory = log.directory;
         this.journal = log.ticket.journal();
-        this.reach = reach;
+        this.position = position;
         this.files = files;
-        this.beside = beside;
+        this.auxiliary = auxiliary;
         this.piece = piece;
     }
 
     /** Everything below this offset is durable once the task has run. */
     public long endOffset() {
-        return reach.endOffset;
+        return position.endOffset;
     }
 
     /** Whether there is nothing to write: {@link #run} returns at once. */
     public boolean isEmpty() {
         return files.isEmpty()
-                && beside.directories.isEmpty()
-                && beside.epochs == null
-                && beside.producers == null
-                && beside.ticket.unsynced() == null;
+                && auxiliary.directories.isEmpty()
+                && auxiliary.epochs == null
+                && auxiliary.producers == null
+                && auxiliary.ticket.unsynced() == null;
     }
 
     /** The journal that would take it; null where the log's own files have to be synced. */
@@ -124,24 +124,24 @@ public final class FlushTask {
                 file.file().sync();
             }
             synced = true;
-            if (journal != null && beside.ticket.issued().isPresent()) {
+            if (journal != null && auxiliary.ticket.issued().isPresent()) {
                 ensureFile(journal);
             }
-            beside.ticket.run(disk, directory);
+            auxiliary.ticket.run(disk, directory);
             if (journal != null) {
-                journal.requireSound();
+                journal.requireHealthy();
             }
-            if (beside.epochs != null) {
-                EpochCheckpoint.save(disk, directory, beside.epochs);
+            if (auxiliary.epochs != null) {
+                EpochCheckpoint.save(disk, directory, auxiliary.epochs);
             }
-            for (long base : beside.indexed) {
+            for (long base : auxiliary.indexed) {
                 SegmentChecksums.read(disk, directory, base).extend();
             }
-            for (Path changed : beside.directories) {
+            for (Path changed : auxiliary.directories) {
                 disk.syncDirectory(changed);
             }
-            if (beside.producers != null) {
-                ProducerSnapshots.prepare(disk, directory, reach.endOffset, beside.producers);
+            if (auxiliary.producers != null) {
+                ProducerSnapshotFiles.prepare(disk, directory, position.endOffset, auxiliary.producers);
             }
         } catch (IOException e) {
             failure = e;
@@ -171,12 +171,12 @@ public final class FlushTask {
         return journaled;
     }
 
-    JournalTicket.Place end() {
-        return reach.end;
+    JournalTicket.SegmentPosition end() {
+        return position.end;
     }
 
     JournalTicket.Change ticketChange() {
-        return beside.ticket;
+        return auxiliary.ticket;
     }
 
     /** Whether the log itself is on the disk, whatever became of the files beside it. */
@@ -185,27 +185,27 @@ public final class FlushTask {
     }
 
     List<Path> directories() {
-        return beside.directories;
+        return auxiliary.directories;
     }
 
     boolean isCheckpoint() {
-        return reach.checkpoint;
+        return position.checkpoint;
     }
 
     long truncations() {
-        return reach.truncations;
+        return position.truncations;
     }
 
     boolean hasSnapshot() {
-        return beside.producers != null;
+        return auxiliary.producers != null;
     }
 
     boolean savedEpochs() {
-        return beside.epochs != null;
+        return auxiliary.epochs != null;
     }
 
     long epochVersion() {
-        return beside.epochVersion;
+        return auxiliary.epochVersion;
     }
 
     @Nullable

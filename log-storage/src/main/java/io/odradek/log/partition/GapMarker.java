@@ -11,10 +11,10 @@ import java.nio.file.Path;
  */
 final class GapMarker {
 
-    private final LogParts parts;
+    private final LogState parts;
     private long below;
 
-    GapMarker(LogParts parts) {
+    GapMarker(LogState parts) {
         this.parts = parts;
     }
 

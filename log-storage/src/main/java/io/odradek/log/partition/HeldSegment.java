@@ -3,7 +3,7 @@ package io.odradek.log.partition;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.SharedFile;
-import io.odradek.log.segment.SoundScan;
+import io.odradek.log.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -50,13 +50,13 @@ public final class HeldSegment implements AutoCloseable {
     }
 
     /** Reads all of it; null when it is sound. */
-    public @Nullable SegmentDamage damage() throws IOException {
-        SoundScan scan = scan(0, baseOffset);
+    public @Nullable SegmentDamage findCorruption() throws IOException {
+        SegmentVerifier scan = scan(0, baseOffset);
         long before = 0;
         long offsetBefore = baseOffset;
         long position = 0;
         long offset = baseOffset;
-        while (scan.next() && isOfItsEpoch(scan)) {
+        while (scan.next() && hasExpectedEpoch(scan)) {
             before = position;
             offsetBefore = offset;
             position = scan.position();
@@ -66,12 +66,12 @@ public final class HeldSegment implements AutoCloseable {
     }
 
     /** The checksum does not cover the epoch; where epochs began is known apart from it. */
-    private boolean isOfItsEpoch(SoundScan scan) {
+    private boolean hasExpectedEpoch(SegmentVerifier scan) {
         return !epochs.contradicts(scan.baseOffset(), scan.leaderEpoch());
     }
 
-    private SoundScan scan(long position, long nextOffset) {
-        return new SoundScan(file.file(), position, size, nextOffset, endOffset);
+    private SegmentVerifier scan(long position, long nextOffset) {
+        return new SegmentVerifier(file.file(), position, size, nextOffset, endOffset);
     }
 
     /**
@@ -80,9 +80,9 @@ public final class HeldSegment implements AutoCloseable {
      *
      * @param batches whole and in order, from {@link SegmentDamage#repairOffset} on
      */
-    public Mending mend(SegmentDamage damage, ByteBuffer batches) throws IOException {
+    public Mending repair(SegmentDamage corruption, ByteBuffer batches) throws IOException {
         RecordBatchView batch = new RecordBatchView();
-        long next = damage.repairOffset();
+        long next = corruption.repairOffset();
         int at = batches.position();
         while (batches.limit() - at >= BatchFormat.RECORDS) {
             batch.wrap(batches, at);
@@ -98,28 +98,28 @@ public final class HeldSegment implements AutoCloseable {
             }
             at += bytes;
             next = batch.nextOffset();
-            long end = damage.repairPosition() + at - batches.position();
+            long end = corruption.repairPosition() + at - batches.position();
             if (end > size) {
                 return new Mending.Differs();
             }
-            if (end > damage.position() && isSoundFrom(end, next)) {
-                return new Mending.Done(write(batches.slice(batches.position(), at - batches.position()), damage));
+            if (end > corruption.position() && isValidFrom(end, next)) {
+                return new Mending.Done(write(batches.slice(batches.position(), at - batches.position()), corruption));
             }
         }
         return next == endOffset ? new Mending.Differs() : new Mending.NeedsMore(next);
     }
 
     /** The offsets must join exactly: in a compacted log, other batches of the same size would fit, too. */
-    private boolean isSoundFrom(long position, long offset) throws IOException {
-        SoundScan scan = scan(position, offset);
+    private boolean isValidFrom(long position, long offset) throws IOException {
+        SegmentVerifier scan = scan(position, offset);
         return position == size
                 ? offset == endOffset
-                : scan.next() && scan.baseOffset() == offset && isOfItsEpoch(scan);
+                : scan.next() && scan.baseOffset() == offset && hasExpectedEpoch(scan);
     }
 
-    private int write(ByteBuffer sound, SegmentDamage damage) throws IOException {
-        int bytes = sound.remaining();
-        file.file().write(sound.duplicate(), damage.repairPosition());
+    private int write(ByteBuffer validBatches, SegmentDamage corruption) throws IOException {
+        int bytes = validBatches.remaining();
+        file.file().write(validBatches.duplicate(), corruption.repairPosition());
         file.file().sync();
         return bytes;
     }

@@ -13,10 +13,10 @@ import java.util.List;
 
 /** Gives the segments of a log that recovers what a power cut took from their ends. Confined. */
 final class JournalReplay {
-    private final LogParts parts;
+    private final LogState parts;
     private final List<Long> tickets = new ArrayList<>();
 
-    JournalReplay(LogParts parts) {
+    JournalReplay(LogState parts) {
         this.parts = parts;
     }
 
@@ -28,14 +28,14 @@ final class JournalReplay {
     }
 
     /** Whether the log was in use when its process ended. */
-    boolean isDue() {
+    boolean isNeeded() {
         return !tickets.isEmpty();
     }
 
     /** Whether the log may have records in a journal that is gone. */
     boolean lacksJournal() throws IOException {
         Journal journal = parts.ticket.journal();
-        return isDue() && journal != null && !journal.hasFile();
+        return isNeeded() && journal != null && !journal.hasFile();
     }
 
     /** Writes what the journal has behind the segment's last whole batch, over any torn bytes; false if that is nothing. */
@@ -80,7 +80,7 @@ final class JournalReplay {
     }
 
     /** The segments are synced; the folder is to be synced afterwards. */
-    void end() throws IOException {
+    void deleteTickets() throws IOException {
         for (long ticket : tickets) {
             parts.disk.delete(JournalTicket.file(parts.directory, ticket));
         }

@@ -1,7 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.Syncs;
+import io.odradek.log.io.Fsync;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.Piece;
 import io.odradek.log.segment.Segment;
@@ -27,15 +27,15 @@ public final class JournalTicket {
     private OptionalLong held = OptionalLong.empty();
 
     /** Where the last flush ended. */
-    private Place durable = new Place(-1, 0);
+    private SegmentPosition durable = new SegmentPosition(-1, 0);
 
     /** The segment with bytes that only the journal has for good; after a roll the next flush syncs it. */
     private @Nullable Path unsynced;
 
     /** A position in the segment that begins at {@code baseOffset}. */
-    record Place(long baseOffset, int position) {
-        static Place endOf(Segment segment) {
-            return new Place(segment.baseOffset(), segment.sizeInBytes());
+    record SegmentPosition(long baseOffset, int position) {
+        static SegmentPosition endOf(Segment segment) {
+            return new SegmentPosition(segment.baseOffset(), segment.sizeInBytes());
         }
     }
 
@@ -43,23 +43,23 @@ public final class JournalTicket {
      * What a flush of the log's own files does for the journal.
      *
      * @param unsynced a segment to sync that is not among those files
-     * @param returned a ticket to delete, once all is synced
+     * @param released a ticket to delete, once all is synced
      * @param issued a ticket to create
      */
-    record Change(@Nullable Path unsynced, OptionalLong returned, OptionalLong issued) {
+    record Change(@Nullable Path unsynced, OptionalLong released, OptionalLong issued) {
         static final Change NONE = new Change(null, OptionalLong.empty(), OptionalLong.empty());
 
-        boolean touchesNames() {
-            return returned.isPresent() || issued.isPresent();
+        boolean changesDirectory() {
+            return released.isPresent() || issued.isPresent();
         }
 
         /** The folder is to be synced afterwards. */
         void run(Disk disk, Path directory) throws IOException {
             if (unsynced != null) {
-                Syncs.byName(disk, unsynced);
+                Fsync.byPath(disk, unsynced);
             }
-            if (returned.isPresent()) {
-                disk.delete(file(directory, returned.getAsLong()));
+            if (released.isPresent()) {
+                disk.delete(file(directory, released.getAsLong()));
             }
             if (issued.isPresent()) {
                 disk.open(file(directory, issued.getAsLong()), Disk.Mode.CREATE).close();
@@ -103,7 +103,7 @@ public final class JournalTicket {
 
     /** What was appended since the last flush, if the journal would take it. */
     @Nullable
-    Piece piece(Segment active) throws IOException {
+    Piece unflushedRange(Segment active) throws IOException {
         int length = active.sizeInBytes() - durable.position;
         if (journal == null
                 || held.isEmpty()
@@ -139,18 +139,18 @@ public final class JournalTicket {
     }
 
     /** The journal has the log up to {@code end}. */
-    void journaled(Place end) {
+    void journaled(SegmentPosition end) {
         durable = end;
     }
 
     /** The log's own files are durable up to {@code end}, and {@code change} is made. */
-    void synced(Place end, Change change) {
+    void synced(SegmentPosition end, Change change) {
         durable = end;
         if (journal != null && unsynced != null) {
             journal.synced(unsynced);
         }
         unsynced = null;
-        if (change.touchesNames()) {
+        if (change.changesDirectory()) {
             held = change.issued;
         }
     }
@@ -163,14 +163,14 @@ public final class JournalTicket {
     }
 
     /** Gives the ticket back, once the active segment is synced; the folder is to be synced afterwards. */
-    void giveBack(Segment active) throws IOException {
+    void release(Segment active) throws IOException {
         change(active, true, false).run(disk, directory);
         held = OptionalLong.empty();
         unsynced = null;
     }
 
     /** The same where no record is needed any more. */
-    void throwAway() throws IOException {
+    void abandon() throws IOException {
         unsynced = null;
         new Change(null, held, OptionalLong.empty()).run(disk, directory);
         held = OptionalLong.empty();

@@ -1,6 +1,6 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.segment.DamagedSegmentException;
+import io.odradek.log.segment.CorruptSegmentException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -36,19 +36,19 @@ final class LogHealth {
         }
     }
 
-    void closed(String why) {
-        unusable = new LogException(LogException.Category.CLOSED, "The log " + directory + " " + why, null);
+    void closed(String reason) {
+        unusable = new LogException(LogException.Category.CLOSED, "The log " + directory + " " + reason, null);
     }
 
     /** A full disk changes nothing; any other failure makes the log unusable. */
-    LogException failed(IOException e, String what) {
-        LogException translated = translate(e, what, directory);
+    LogException failed(IOException e, String operation) {
+        LogException translated = translate(e, operation, directory);
         return fail(translated, translated.category() != LogException.Category.FULL);
     }
 
     /** What left the log half way is for good, whatever it was. */
-    LogException failedForGood(IOException e, String what) {
-        return fail(translate(e, what, directory), true);
+    LogException failedPermanently(IOException e, String operation) {
+        return fail(translate(e, operation, directory), true);
     }
 
     /**
@@ -56,30 +56,30 @@ final class LogHealth {
      * blocked path: a log whose files were taken away while it was in use is as good as on a failed
      * disk.
      */
-    LogException fail(LogException e, boolean forGood) {
-        if (!forGood) {
+    LogException fail(LogException e, boolean permanent) {
+        if (!permanent) {
             return e;
         }
-        LogException end = switch (e.category()) {
+        LogException fatal = switch (e.category()) {
             case FULL, BLOCKED -> new LogException(LogException.Category.FAILED, String.valueOf(e.getMessage()), e);
             case RETRIABLE, CORRUPT, CLOSED, FAILED -> e;
         };
         if (unusable == null) {
-            unusable = end;
-            listener.accept(end);
+            unusable = fatal;
+            listener.accept(fatal);
         }
-        return end;
+        return fatal;
     }
 
-    static LogException translate(IOException e, String what, Path directory) {
+    static LogException translate(IOException e, String operation, Path directory) {
         return switch (e) {
             case LogException known -> known;
-            case DamagedSegmentException damaged ->
-                new CorruptLogException(damaged.path(), damaged.position(), "No batch where one should be", e);
+            case CorruptSegmentException corrupt ->
+                new CorruptLogException(corrupt.path(), corrupt.position(), "No batch where one should be", e);
             default ->
                 new LogException(
                         LogException.categoryOf(e),
-                        "Cannot " + what + " the log " + directory + ": " + LogException.reason(e),
+                        "Cannot " + operation + " the log " + directory + ": " + LogException.reason(e),
                         e);
         };
     }

@@ -18,7 +18,7 @@ public final class LogIntegrity {
     private static final Pattern MARKER = Pattern.compile("([a-z]+)-(\\d{1,18})\\.condition");
     private static final int FINDINGS_MAX = 20;
 
-    private final LogParts parts;
+    private final LogState parts;
     private final List<Path> markers = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
     private LogCondition condition = LogCondition.COMPLETE;
@@ -27,7 +27,7 @@ public final class LogIntegrity {
     private long offsetJump;
     private long epochsConfirmedTo = Long.MAX_VALUE;
 
-    LogIntegrity(LogParts parts) {
+    LogIntegrity(LogState parts) {
         this.parts = parts;
     }
 

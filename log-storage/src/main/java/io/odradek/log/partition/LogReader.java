@@ -1,7 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.segment.AbortedIndex;
+import io.odradek.log.segment.TransactionIndex;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
@@ -74,7 +74,7 @@ final class LogReader {
 
     /** Null where no such batch comes before the limit. */
     private @Nullable ReadOutcome readFromFirst(
-            Predicate<RecordBatchView> wanted,
+            Predicate<RecordBatchView> filter,
             long offset,
             int maxBytes,
             long limitOffset,
@@ -88,7 +88,7 @@ final class LogReader {
             Segment segment = segments.get(i, indexIntervalBytes);
             HeaderScan scan = segment.headersFrom(segment.positionOf(offset));
             while (scan.next() && scan.header().lastOffset() < limitOffset) {
-                if (wanted.test(scan.header())) {
+                if (filter.test(scan.header())) {
                     return slice(segment, (int) scan.position(), offset, maxBytes, limitOffset, atLeastOneBatch);
                 }
             }
@@ -100,7 +100,7 @@ final class LogReader {
     List<AbortedTransaction> aborted(long from, long to, int indexIntervalBytes) throws IOException {
         List<AbortedTransaction> found = new ArrayList<>();
         for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
-            @Nullable Aborts known = segments.aborts(i);
+            @Nullable AbortedSummary known = segments.aborts(i);
             long stable = known != null && known.firstOffset() >= to
                     ? known.lastStableOffset()
                     : addAborted(found, i, segments.get(i, indexIntervalBytes).aborted(), from, to);
@@ -112,11 +112,11 @@ final class LogReader {
     }
 
     /** Of segment {@code i}; returns the last stable offset at the marker where it stopped. */
-    private long addAborted(List<AbortedTransaction> found, int i, AbortedIndex index, long from, long to)
+    private long addAborted(List<AbortedTransaction> found, int i, TransactionIndex index, long from, long to)
             throws IOException {
         int start = index.firstEndingFrom(from);
-        long first = Aborts.NONE.firstOffset();
-        long stable = Aborts.NONE.lastStableOffset();
+        long first = AbortedSummary.NONE.firstOffset();
+        long stable = AbortedSummary.NONE.lastStableOffset();
         int entry = start;
         for (; entry < index.count() && stable < to; entry++) {
             AbortedTransaction transaction = index.get(entry);
@@ -127,7 +127,7 @@ final class LogReader {
             stable = Math.max(stable, transaction.lastStableOffset());
         }
         if (start == 0 && entry == index.count()) {
-            segments.learn(i, new Aborts(first, stable));
+            segments.cacheAborted(i, new AbortedSummary(first, stable));
         }
         return stable;
     }

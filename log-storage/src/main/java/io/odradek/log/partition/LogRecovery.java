@@ -21,7 +21,7 @@ import org.slf4j.event.Level;
  * Opens a log's files and brings them to a state that can be trusted. After a clean shutdown that
  * reads a few kilobytes. Otherwise everything from the recovery point on is read and its checksums
  * are computed; torn writes are restored from the journal ({@link JournalReplay}) or truncated, a damaged
- * middle is refused ({@link DamageReport}).
+ * middle is refused ({@link InvalidBatchReport}).
  *
  * <p>Whatever suggests that acknowledged records are missing is recorded in {@link LogIntegrity}.
  *
@@ -32,9 +32,9 @@ import org.slf4j.event.Level;
 final class LogRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
-    private static final long WORTH_A_LINE_BYTES = 1 << 20;
+    private static final long INFO_LOG_THRESHOLD_BYTES = 1 << 20;
 
-    private final LogParts parts;
+    private final LogState parts;
     private final JournalReplay replay;
     private final Path directory;
     private final Disk disk;
@@ -44,10 +44,10 @@ final class LogRecovery {
     private final SegmentListing listing;
     private final NavigableSet<Long> bases;
     private final List<Segment> scanned = new ArrayList<>();
-    private @Nullable Segment loose;
+    private @Nullable Segment detachedSegment;
 
     /** The topic of a log that begins. */
-    private @Nullable UUID newOwner;
+    private @Nullable UUID newTopicId;
 
     private LogRecovery(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs) {
@@ -56,19 +56,19 @@ final class LogRecovery {
         this.config = config;
         this.info = info;
         this.nowMs = nowMs;
-        this.parts = new LogParts(disk, directory, config, journal);
+        this.parts = new LogState(disk, directory, config, journal);
         this.replay = new JournalReplay(parts);
         this.listing = new SegmentListing(parts);
         this.bases = listing.bases();
     }
 
     /** Leaves no file open: a start opens more logs than a process may have files. */
-    static LogParts open(
+    static LogState open(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws IOException {
         LogRecovery recovery = new LogRecovery(disk, directory, config, info, journal, nowMs);
         try {
-            LogParts opened = recovery.run();
+            LogState opened = recovery.run();
             var _ = opened.segments.active().firstTimestamp(); // An append reads nothing.
             opened.segments.closeHandles();
             return opened;
@@ -78,7 +78,7 @@ final class LogRecovery {
         }
     }
 
-    static LogParts create(
+    static LogState create(
             Disk disk,
             Path directory,
             UUID topicId,
@@ -88,7 +88,7 @@ final class LogRecovery {
             long nowMs)
             throws IOException {
         LogRecovery recovery = new LogRecovery(disk, directory, config, info, journal, nowMs);
-        recovery.newOwner = topicId;
+        recovery.newTopicId = topicId;
         try {
             return recovery.run();
         } catch (IOException | RuntimeException e) {
@@ -101,15 +101,15 @@ final class LogRecovery {
     private void abandon(Exception cause) {
         try {
             parts.segments.closeHandles();
-            if (loose != null) {
-                loose.closeHandles();
+            if (detachedSegment != null) {
+                detachedSegment.closeHandles();
             }
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
     }
 
-    private LogParts run() throws IOException {
+    private LogState run() throws IOException {
         listing.read(replay);
         listing.deleteBelow(logStart());
         loadEpochs();
@@ -117,21 +117,21 @@ final class LogRecovery {
         if (bases.isEmpty()) {
             if (info.expected()) {
                 parts.integrity.note(LogCondition.INCOMPLETE, "it has no segment");
-            } else if (newOwner == null) {
+            } else if (newTopicId == null) {
                 parts.integrity.unverified();
             }
             startEmpty();
         } else {
             epochsVerified =
                     SegmentChecksums.read(disk, directory, bases.last()).matchesEpochs();
-            if (newOwner != null && info.expected()) {
+            if (newTopicId != null && info.expected()) {
                 parts.integrity.corrupt(
                         "partition.metadata is missing, so the records may be those of a deleted topic of that name");
             }
             if (parts.startMarker.offset() >= 0) {
                 parts.integrity.hole(logStart(), bases.first(), "the first segment is gone");
             }
-            if (!info.cleanShutdown() || replay.isDue() || !openClean()) {
+            if (!info.cleanShutdown() || replay.isNeeded() || !openClean()) {
                 recover();
             }
         }
@@ -146,16 +146,16 @@ final class LogRecovery {
         if (parts.snapshots.deleteAbove(end)) {
             disk.syncDirectory(directory);
         }
-        parts.truncation.settle(parts.segments.active());
+        parts.truncation.makeDurable(parts.segments.active());
         if (!epochsVerified) {
-            new EpochCheck(parts).run();
+            new LeaderEpochVerifier(parts).run();
         }
         verifyEnd(end);
         if (parts.segments.count() > 1) {
             parts.startMarker.createIfAbsent(parts.segments.baseOffset(0));
         }
-        if (newOwner != null) {
-            begin(newOwner);
+        if (newTopicId != null) {
+            initialize(newTopicId);
         }
         return parts;
     }
@@ -173,7 +173,7 @@ final class LogRecovery {
             parts.epochs.clear();
             EpochCheckpoint.delete(disk, directory);
         }
-        parts.epochs.saved(parts.epochs.version());
+        parts.epochs.markSaved(parts.epochs.version());
     }
 
     /** Compares the log's end with the checkpoints of its log directory, which outlive a lost or stale partition directory. */
@@ -191,9 +191,9 @@ final class LogRecovery {
         return listing.isIndexed(base) && checksums.matchesLookupIndexes() && checksums.matchesTransactionIndex();
     }
 
-    private void begin(UUID owner) throws IOException {
+    private void initialize(UUID topicId) throws IOException {
         if (!bases.isEmpty()) {
-            PartitionMetadata.write(disk, directory, owner);
+            PartitionMetadata.write(disk, directory, topicId);
             disk.syncDirectory(directory);
         }
         syncParent();
@@ -208,16 +208,16 @@ final class LogRecovery {
     }
 
     private void startEmpty() throws IOException {
-        if (replay.isDue()) {
-            replay.end();
+        if (replay.isNeeded()) {
+            replay.deleteTickets();
             disk.syncDirectory(directory);
         }
         long start = Math.max(0, logStart());
         parts.segments.add(Segment.create(disk, directory, start, config.indexIntervalBytes()));
         parts.integrity.persistFrom(LogCondition.TORN);
-        if (newOwner != null) {
+        if (newTopicId != null) {
             // Now, for most file systems sync the other name along with it.
-            PartitionMetadata.write(disk, directory, newOwner);
+            PartitionMetadata.write(disk, directory, newTopicId);
         }
         // Before any later segment is: what a crash leaves of a log begins where the log began.
         disk.syncDirectory(directory);
@@ -256,7 +256,7 @@ final class LogRecovery {
         if (active == null) {
             return false;
         }
-        loose = active;
+        detachedSegment = active;
         long end = active.nextOffset();
         if (active.sizeInBytes() != active.fileSize() || (end != info.recoveryPoint() && !parts.snapshots.has(end))) {
             LOG.warn("{} was not closed cleanly after all; recovering it", directory);
@@ -300,33 +300,33 @@ final class LogRecovery {
         parts.epochs.clampTo(segment.nextOffset()); // the scan tells what comes after
         RecoveryScan scan = new RecoveryScan(parts, saved, nowMs);
         long bytes = 0;
-        boolean cut = false;
+        boolean truncated = false;
         while (true) {
             parts.segments.add(segment);
             scanned.add(segment);
             int from = segment.sizeInBytes();
             SegmentChecksums.read(disk, directory, segment.baseOffset()).verifyFirstBatch(parts.integrity);
             int sizeFound = segment.fileSize();
-            DamageReport damage = scan.run(segment);
-            if (damage != null) {
-                damage.refuseUnlessTorn(laterSegments(segment));
+            InvalidBatchReport invalid = scan.run(segment);
+            if (invalid != null) {
+                invalid.failUnlessTorn(laterSegments(segment));
             }
             // Before anything is truncated: a hole that the journal fills says nothing against the batches behind it.
             Long next = bases.higher(segment.baseOffset());
             if ((next == null || segment.nextOffset() < next) && replay.extend(segment)) {
                 long lostFrom = segment.nextOffset();
-                damage = scan.run(segment);
+                invalid = scan.run(segment);
                 LOG.info(
                         "{}: offsets {} to {} are back from the journal",
                         directory,
                         lostFrom,
                         segment.nextOffset() - 1);
             }
-            boolean plain = damage == null || damage.isPlainTornWrite();
-            cut |= cutTornEnd(segment, damage);
+            boolean plainTornWrite = invalid == null || invalid.isPlainTornWrite();
+            truncated |= truncateTornTail(segment, invalid);
             if (segment.sizeInBytes() < sizeFound) {
                 parts.integrity.note(
-                        plain ? LogCondition.TORN : LogCondition.SUSPECT,
+                        plainTornWrite ? LogCondition.TORN : LogCondition.SUSPECT,
                         "%d bytes from offset %d on were truncated as torn or corrupt"
                                 .formatted(sizeFound - segment.sizeInBytes(), segment.nextOffset()));
             }
@@ -345,7 +345,7 @@ final class LogRecovery {
             if (!joins && segment.nextOffset() < next && next < info.durableOffset()) {
                 // No crash explains this gap, and the segments after it hold committed records.
                 parts.integrity.hole(segment.nextOffset(), next, "a segment is short or gone");
-            } else if (damage != null || !joins) {
+            } else if (invalid != null || !joins) {
                 parts.integrity.note(
                         LogCondition.SUSPECT,
                         "the segments after offset %d were removed".formatted(segment.nextOffset()));
@@ -354,41 +354,41 @@ final class LogRecovery {
                         directory,
                         segment.nextOffset());
                 deleteAfter(segment.baseOffset());
-                cut = true;
+                truncated = true;
                 break;
             }
-            var _ = FullDisk.allows(segment::sealIndexes);
+            var _ = OptionalWrites.tryWrite(segment::sealIndexes);
             segment = Segment.openUntrusted(disk, directory, next, config.indexIntervalBytes());
         }
         parts.epochs.restore(
                 saved.entries(), scan.epochsFound(), parts.segments.active().nextOffset());
         scan.checkLastOffset(Math.max(listing.importedTo(), Math.max(info.recoveryPoint(), info.durableOffset())));
-        if (!info.cleanShutdown() || replay.isDue() || parts.segments.end() != info.recoveryPoint()) {
+        if (!info.cleanShutdown() || replay.isNeeded() || parts.segments.end() != info.recoveryPoint()) {
             parts.integrity.worsen(LogCondition.UNVERIFIED);
         }
         parts.integrity.persistFrom(LogCondition.TORN);
-        settle(bytes, cut);
+        makeDurable(bytes, truncated);
         long end = parts.segments.active().nextOffset();
         parts.offsets.recovered(end, Math.min(trusted, end));
     }
 
     /** False where the scan found nothing wrong. */
-    private boolean cutTornEnd(Segment segment, @Nullable DamageReport damage) throws IOException {
-        if (damage == null) {
+    private boolean truncateTornTail(Segment segment, @Nullable InvalidBatchReport invalid) throws IOException {
+        if (invalid == null) {
             return false;
         }
-        damage.refuseUnlessTorn(laterSegments(segment));
+        invalid.failUnlessTorn(laterSegments(segment));
         LOG.warn(
                 "{}: cutting a torn end at position {} (offset {}, {} bytes): {}",
                 segment.path(),
                 segment.sizeInBytes(),
                 segment.nextOffset(),
                 segment.fileSize() - segment.sizeInBytes(),
-                damage.what());
-        if (!damage.isPlainTornWrite()) {
-            Quarantine.saveTail(disk, segment.path(), damage.file(), damage.position(), nowMs);
+                invalid.description());
+        if (!invalid.isPlainTornWrite()) {
+            Quarantine.saveTail(disk, segment.path(), invalid.file(), invalid.position(), nowMs);
         }
-        segment.cutBack();
+        segment.truncateToValidSize();
         return true;
     }
 
@@ -437,16 +437,16 @@ final class LogRecovery {
     }
 
     /** A killed process leaves bytes that only the page cache has: they are made durable now. */
-    private void settle(long bytes, boolean cut) throws IOException {
+    private void makeDurable(long bytes, boolean truncated) throws IOException {
         long end = parts.segments.active().nextOffset();
-        if (bytes > 0 || cut || replay.isDue()) {
+        if (bytes > 0 || truncated || replay.isNeeded()) {
             for (Segment segment : scanned) {
                 sync(segment);
             }
-            replay.end();
+            replay.deleteTickets();
             disk.syncDirectory(directory);
             // After a crash there are as many of these as partitions.
-            LOG.atLevel(cut || bytes >= WORTH_A_LINE_BYTES ? Level.INFO : Level.DEBUG)
+            LOG.atLevel(truncated || bytes >= INFO_LOG_THRESHOLD_BYTES ? Level.INFO : Level.DEBUG)
                     .log("{}: recovered to offset {}, {} bytes read", directory, end, bytes);
         }
     }
@@ -456,7 +456,7 @@ final class LogRecovery {
      * and deleted to make room.
      */
     private void sync(Segment segment) throws IOException {
-        if (FullDisk.allows(segment::sealIndexes)) {
+        if (OptionalWrites.tryWrite(segment::sealIndexes)) {
             for (SharedFile file : segment.filesForCheckpoint()) {
                 file.file().sync();
             }

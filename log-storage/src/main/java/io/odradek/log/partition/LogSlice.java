@@ -1,9 +1,9 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
-import io.odradek.log.segment.SoundScan;
+import io.odradek.log.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,9 +48,9 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return nextOffset;
     }
 
-    /** Whether the page cache lacks some of it. Within {@link Impatience#look}; false elsewhere. */
+    /** Whether the page cache lacks some of it. Within {@link NonBlockingReader#tryRead}; false elsewhere. */
     public boolean isCold() {
-        return Impatience.isCold(file, position, sizeInBytes);
+        return NonBlockingReader.isCold(file, position, sizeInBytes);
     }
 
     /** Copies the slice into {@code target}, which must have room; returns the bytes copied. */
@@ -91,8 +91,8 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
      * How many bytes of the slice, from its beginning, are whole batches that are what was written;
      * all of them, unless the disk or a truncation changed the file. Reads everything.
      */
-    public int soundBytes() throws IOException {
-        SoundScan scan = new SoundScan(file.file(), position, position + sizeInBytes, Long.MIN_VALUE, nextOffset);
+    public int validBytes() throws IOException {
+        SegmentVerifier scan = new SegmentVerifier(file.file(), position, position + sizeInBytes, Long.MIN_VALUE, nextOffset);
         long valid = position;
         long certain = position;
         long expected = firstOffset;

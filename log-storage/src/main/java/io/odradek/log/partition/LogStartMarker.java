@@ -49,7 +49,7 @@ final class LogStartMarker {
     /** Fsyncs the directory. Blocks. */
     void advance(long offset, int ofGeneration) throws IOException {
         // Deleting must work even where no file can be created. Without a marker nothing is checked.
-        var _ = FullDisk.allows(() -> create(offset, ofGeneration));
+        var _ = OptionalWrites.tryWrite(() -> create(offset, ofGeneration));
         disk.syncDirectory(directory);
         deleteBelow(offset, ofGeneration);
     }

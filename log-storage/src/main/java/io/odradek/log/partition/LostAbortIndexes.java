@@ -18,7 +18,7 @@ final class LostAbortIndexes {
     private LostAbortIndexes() {}
 
     /** @param sealed base offsets, oldest first */
-    static void mark(LogParts parts, OpenInfo info, SortedSet<Long> sealed) throws IOException {
+    static void mark(LogState parts, OpenInfo info, SortedSet<Long> sealed) throws IOException {
         // The cleaner's checkpoint may be stale after a crash, and is not kept once the log start has passed it.
         boolean anySegment = info.cleanedTo() > 0 || !info.cleanShutdown();
         List<Long> candidates = new ArrayList<>();
@@ -43,12 +43,12 @@ final class LostAbortIndexes {
         parts.disk.syncDirectory(parts.directory);
     }
 
-    private static boolean exists(LogParts parts, long base, String suffix) throws IOException {
+    private static boolean exists(LogState parts, long base, String suffix) throws IOException {
         return parts.disk.exists(SegmentFiles.of(parts.directory, base, suffix));
     }
 
     /** False for a corrupt segment, whose indexes cannot be rebuilt. */
-    private static boolean hasMarkers(LogParts parts, long base) throws IOException {
+    private static boolean hasMarkers(LogState parts, long base) throws IOException {
         try (DiskFile file =
                 parts.disk.open(SegmentFiles.of(parts.directory, base, SegmentFiles.LOG), Disk.Mode.READ)) {
             var headers = new HeaderScan(file, 0, file.size());

@@ -35,29 +35,29 @@ import org.jspecify.annotations.Nullable;
  * the use of this log.
  *
  * <p>Reads, lookups, sizes and the looks of retention and compaction may wait for the disk. A shard runs them within
- * {@link io.odradek.log.io.Impatience#look}.
+ * {@link io.odradek.log.io.NonBlockingReader#tryRead}.
  */
 public final class PartitionLog {
 
-    private final LogParts parts;
+    private final LogState parts;
     private final SegmentList segments;
     private final LogReader reader;
     private final TimeLookup times;
     private final BatchValidator validator = new BatchValidator();
     private final RecordBatchView view = new RecordBatchView();
-    private final LogRoll roll;
-    private final LogTrim trim;
-    private final LogFlushes flushes;
+    private final SegmentRoller roll;
+    private final LogTrimmer trim;
+    private final LogFlusher flusher;
     private final long endOffsetAtOpening;
 
-    private PartitionLog(LogParts parts, long nowMs) {
+    private PartitionLog(LogState parts, long nowMs) {
         this.parts = parts;
         this.segments = parts.segments;
         this.reader = new LogReader(parts.segments, parts.epochs);
         this.times = new TimeLookup(parts.segments, parts.epochs);
-        this.roll = new LogRoll(parts, nowMs);
-        this.trim = new LogTrim(parts, roll);
-        this.flushes = new LogFlushes(parts);
+        this.roll = new SegmentRoller(parts, nowMs);
+        this.trim = new LogTrimmer(parts, roll);
+        this.flusher = new LogFlusher(parts);
         this.endOffsetAtOpening = segments.end();
     }
 
@@ -76,7 +76,7 @@ public final class PartitionLog {
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws LogException {
         try {
-            LogParts parts = LogRecovery.open(disk, directory, config, info, journal, nowMs);
+            LogState parts = LogRecovery.open(disk, directory, config, info, journal, nowMs);
             return new PartitionLog(parts, nowMs);
         } catch (IOException e) {
             throw LogHealth.translate(e, "open", directory);
@@ -266,11 +266,11 @@ public final class PartitionLog {
         }
         if (idempotent) {
             switch (parts.producers.check(view.wrap(records, records.position()))) {
-                case ProducerVerdict.Accepted _ -> {}
-                case ProducerVerdict.AlreadyThere(long first, long last, long timestamp) -> {
-                    return new AppendOutcome.Duplicate(first, last, stampedAt(timestamp));
+                case ProducerCheckResult.Accepted _ -> {}
+                case ProducerCheckResult.Duplicate(long first, long last, long timestamp) -> {
+                    return new AppendOutcome.Duplicate(first, last, logAppendTime(timestamp));
                 }
-                case ProducerVerdict.Refused(RejectReason reason, String message) -> {
+                case ProducerCheckResult.Rejected(RejectReason reason, String message) -> {
                     return new AppendOutcome.Rejected(reason, message);
                 }
             }
@@ -292,8 +292,8 @@ public final class PartitionLog {
         parts.health.requireUsable();
         requireCurrent(leaderEpoch);
         ByteBuffer batch = marker.batch(producerId, producerEpoch, nowMs);
-        ProducerVerdict verdict = parts.producers.checkMarker(view.wrap(batch, 0), marker);
-        if (verdict instanceof ProducerVerdict.Refused(RejectReason reason, String message)) {
+        ProducerCheckResult verdict = parts.producers.checkMarker(view.wrap(batch, 0), marker);
+        if (verdict instanceof ProducerCheckResult.Rejected(RejectReason reason, String message)) {
             return new AppendOutcome.Rejected(reason, message);
         }
         return appendAssigned(batch, leaderEpoch, nowMs, marker);
@@ -312,8 +312,8 @@ public final class PartitionLog {
             maxTimestamp = Math.max(maxTimestamp, view.maxTimestamp());
         }
         write(records, next - 1, maxTimestamp, nowMs);
-        take(records, nowMs, marker);
-        return new AppendOutcome.Appended(first, next - 1, maxTimestamp, marker == null ? stampedAt(maxTimestamp) : -1);
+        indexAppended(records, nowMs, marker);
+        return new AppendOutcome.Appended(first, next - 1, maxTimestamp, marker == null ? logAppendTime(maxTimestamp) : -1);
     }
 
     /**
@@ -341,7 +341,7 @@ public final class PartitionLog {
                     && view.baseOffset() >= 0
                     && view.baseOffset() < next
                     && next <= view.lastOffset();
-            String wrong = holdsStart ? null : wrongPlace(view, next);
+            String wrong = holdsStart ? null : checkContinuity(view, next);
             if (wrong != null) {
                 return new AppendOutcome.Rejected(RejectReason.UNEXPECTED_OFFSET, wrong);
             }
@@ -358,10 +358,10 @@ public final class PartitionLog {
         batches.limit(at);
         try {
             if (first < logEndOffset()) {
-                trim.makeRoomBelowStart(first);
+                trim.prepareAppendBelowStart(first);
             }
             write(batches, next - 1, maxTimestamp, nowMs);
-            take(batches, nowMs, null);
+            indexAppended(batches, nowMs, null);
             if (first < logStartOffset()) {
                 parts.epochs.startAt(logStartOffset());
             }
@@ -376,7 +376,7 @@ public final class PartitionLog {
         return new AppendOutcome.Appended(first, next - 1, maxTimestamp, -1);
     }
 
-    private @Nullable String wrongPlace(RecordBatchView batch, long end) {
+    private @Nullable String checkContinuity(RecordBatchView batch, long end) {
         if (batch.baseOffset() < end) {
             return "The leader sent offset " + batch.baseOffset() + " where " + end + " is next";
         }
@@ -399,7 +399,7 @@ public final class PartitionLog {
             if (roll.isDue(bytes.remaining(), lastOffset, maxTimestamp, nowMs)) {
                 roll.roll(nowMs);
             }
-            parts.truncation.settle(segments.active());
+            parts.truncation.makeDurable(segments.active());
             segments.active().prepareAppend();
         } catch (IOException e) {
             throw parts.health.failed(e, "prepare an append to");
@@ -408,11 +408,11 @@ public final class PartitionLog {
             segments.active().write(bytes);
         } catch (IOException e) {
             try {
-                segments.active().cutBack();
-            } catch (IOException again) {
+                segments.active().truncateToValidSize();
+            } catch (IOException truncateFailure) {
                 // Were it for want of room alone, nothing would be lost.
-                again.addSuppressed(e);
-                throw parts.health.failedForGood(again, "remove a half-written batch from");
+                truncateFailure.addSuppressed(e);
+                throw parts.health.failedPermanently(truncateFailure, "remove a half-written batch from");
             }
             throw parts.health.failed(e, "append to");
         } finally {
@@ -421,7 +421,7 @@ public final class PartitionLog {
     }
 
     /** Makes what was just written part of the log. Touches memory only. */
-    private void take(ByteBuffer bytes, long nowMs, @Nullable TransactionMarker known) {
+    private void indexAppended(ByteBuffer bytes, long nowMs, @Nullable TransactionMarker known) {
         Segment active = segments.active();
         for (int at = bytes.position(); at < bytes.limit(); at += view.sizeInBytes()) {
             view.wrap(bytes, at);
@@ -432,7 +432,7 @@ public final class PartitionLog {
                 if (marker == null && view.isControl()) {
                     marker = TransactionMarker.find(view).orElse(null);
                 }
-                AbortedTransaction aborted = ProducerReplay.show(parts.producers, view, marker, nowMs);
+                AbortedTransaction aborted = ProducerReplay.apply(parts.producers, view, marker, nowMs);
                 if (aborted != null) {
                     active.aborted(aborted);
                 }
@@ -440,7 +440,7 @@ public final class PartitionLog {
         }
     }
 
-    private long stampedAt(long maxTimestamp) {
+    private long logAppendTime(long maxTimestamp) {
         return parts.config.rules().timestampType() == TimestampType.LOG_APPEND_TIME ? maxTimestamp : -1;
     }
 
@@ -657,21 +657,21 @@ public final class PartitionLog {
      * highWatermark}, and {@link #logStartOffset} if nothing is due. Give it to {@link
      * #advanceLogStart}.
      */
-    public long startUnder(Retention retention, long highWatermark, long nowMs) throws LogException {
-        return startUnder(retention, highWatermark, nowMs, true);
+    public long retentionStartOffset(Retention retention, long highWatermark, long nowMs) throws LogException {
+        return retentionStartOffset(retention, highWatermark, nowMs, true);
     }
 
     /** @param thorough false to assume that a segment has no {@code delivery.time} header if its first MiB has none */
-    public long startUnder(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
+    public long retentionStartOffset(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
         return trim.startUnder(retention, highWatermark, nowMs, thorough);
     }
 
     /**
-     * Has {@code told} called once when this log fails for good, whoever meets that first: in the
+     * Has {@code listener} called once when this log fails for good, whoever meets that first: in the
      * middle of what fails, which throws the same.
      */
-    public void whenUnusable(Consumer<LogException> told) {
-        parts.health.whenUnusable(told);
+    public void whenUnusable(Consumer<LogException> listener) {
+        parts.health.whenUnusable(listener);
     }
 
     /** Whether a truncation waits for a flush. */
@@ -686,7 +686,7 @@ public final class PartitionLog {
      * ends with {@link #completeFlush}.
      */
     public FlushTask beginFlush() throws LogException {
-        return flushes.beginFlush();
+        return flusher.beginFlush();
     }
 
     /**
@@ -695,17 +695,17 @@ public final class PartitionLog {
      * every ack.
      */
     public FlushTask beginCheckpoint() throws LogException {
-        return flushes.beginCheckpoint();
+        return flusher.beginCheckpoint();
     }
 
     /** Whether a flush has something to do. */
     public boolean needsFlush() {
-        return flushes.needsFlush();
+        return flusher.needsFlush();
     }
 
     /** Whether a flush is under way. */
     public boolean isFlushing() {
-        return flushes.isFlushing();
+        return flusher.isFlushing();
     }
 
     /**
@@ -714,7 +714,7 @@ public final class PartitionLog {
      * only a file beside the log had no room ({@code FULL}), the next flush begins anew.
      */
     public void completeFlush(FlushTask task) throws LogException {
-        flushes.completeFlush(task);
+        flusher.completeFlush(task);
     }
 
     // ------------------------------------------------------------------ compaction
@@ -744,7 +744,7 @@ public final class PartitionLog {
     public CleanPlan.Decision planCleaning(CleanRules rules, long highWatermark, long nowMs) throws LogException {
         parts.health.requireUsable();
         try {
-            return CleanLook.at(parts, roll, rules, highWatermark, nowMs);
+            return CompactionPlanner.plan(parts, roll, rules, highWatermark, nowMs);
         } catch (IOException e) {
             throw parts.health.failed(e, "look for what to compact in");
         }
@@ -778,7 +778,7 @@ public final class PartitionLog {
     public void releaseHandles() throws LogException {
         parts.health.requireUsable();
         try {
-            segments.forgetSealed(parts.dirty.sealed);
+            segments.releaseSealed(parts.dirty.sealed);
             if (!needsFlush()) {
                 segments.closeHandles();
             }
@@ -797,13 +797,13 @@ public final class PartitionLog {
         }
         if (clean) {
             parts.health.requireUsable();
-            flushes.last();
+            flusher.flushBeforeClose();
         }
         closeHandles("was closed");
     }
 
-    private void closeHandles(String why) throws LogException {
-        parts.health.closed(why);
+    private void closeHandles(String reason) throws LogException {
+        parts.health.closed(reason);
         parts.startMarker.close();
         try {
             segments.closeHandles();

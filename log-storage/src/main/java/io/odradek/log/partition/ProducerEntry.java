@@ -25,7 +25,7 @@ final class ProducerEntry {
     }
 
     private final long producerId;
-    private final long since;
+    private final long knownSince;
     private final Batch[] batches = new Batch[BATCHES];
     private short epoch;
     private int count;
@@ -43,10 +43,10 @@ final class ProducerEntry {
         this(producerId, epoch, -1);
     }
 
-    /** Of one that was not known before offset {@code since}. */
-    ProducerEntry(long producerId, short epoch, long since) {
+    /** Of one that was not known before offset {@code knownSince}. */
+    ProducerEntry(long producerId, short epoch, long knownSince) {
         this.producerId = producerId;
-        this.since = since;
+        this.knownSince = knownSince;
         this.epoch = epoch;
     }
 
@@ -55,8 +55,8 @@ final class ProducerEntry {
     }
 
     /** The offset of its first batch, or -1 if it may have written before. */
-    long since() {
-        return since;
+    long knownSince() {
+        return knownSince;
     }
 
     short epoch() {
@@ -170,7 +170,7 @@ final class ProducerEntry {
         lastMarker = offset;
     }
 
-    void seen(long nowMs) {
+    void noteActivity(long nowMs) {
         lastSeenMs = Math.max(lastSeenMs, nowMs);
     }
 

@@ -14,7 +14,7 @@ final class ProducerReplay {
     private ProducerReplay() {}
 
     /** Restores the log's producers as of {@code end}; returns the offset of the snapshot it began with, or -1. */
-    static long restore(LogParts parts, long end, long nowMs) throws IOException {
+    static long restore(LogState parts, long end, long nowMs) throws IOException {
         long from = parts.snapshots.loadAtMost(end, parts.producers);
         run(parts, parts.producers, from, end, nowMs, _ -> {});
         return from;
@@ -22,7 +22,7 @@ final class ProducerReplay {
 
     /** Applies the batches of [from, end) to {@code table}; from -1 means the log's start. */
     static void run(
-            LogParts parts,
+            LogState parts,
             ProducerStateTable table,
             long from,
             long end,
@@ -36,7 +36,7 @@ final class ProducerReplay {
             while (headers.next() && headers.header().baseOffset() < end) {
                 RecordBatchView batch = headers.header();
                 AbortedTransaction aborted =
-                        batch.producerId() < 0 ? null : show(table, batch, marker(segment, headers), nowMs);
+                        batch.producerId() < 0 ? null : apply(table, batch, marker(segment, headers), nowMs);
                 if (aborted != null) {
                     aborts.accept(aborted);
                 }
@@ -51,7 +51,7 @@ final class ProducerReplay {
     }
 
     /** Returns the transaction that the batch aborted, if it did. */
-    static @Nullable AbortedTransaction show(
+    static @Nullable AbortedTransaction apply(
             ProducerStateTable table, RecordBatchView batch, @Nullable TransactionMarker marker, long nowMs) {
         if (marker != null) {
             return table.updateMarker(batch, marker, nowMs);

@@ -55,7 +55,7 @@ public final class ProducerSnapshot {
 
     /** The producers in a file, in its order; empty when the bytes are damaged. */
     public static Optional<List<Producer>> producers(ByteBuffer file) {
-        if (!isWhole(file)) {
+        if (!isIntact(file)) {
             return Optional.empty();
         }
         ByteBuffer in = file.duplicate().position(HEADER + 4);
@@ -74,7 +74,7 @@ public final class ProducerSnapshot {
         return Optional.of(producers);
     }
 
-    private static boolean isWhole(ByteBuffer in) {
+    private static boolean isIntact(ByteBuffer in) {
         return in.remaining() >= HEADER + 4
                 && in.getShort(0) == VERSION
                 && in.getInt(2) == crc(in)
@@ -118,7 +118,7 @@ public final class ProducerSnapshot {
 
     /** Fills {@code table}; false when the bytes are damaged, and then the table is untouched. */
     static boolean decode(ByteBuffer in, ProducerStateTable table) {
-        if (!isWhole(in)) {
+        if (!isIntact(in)) {
             return false;
         }
         int count = in.getInt(HEADER);
@@ -137,7 +137,7 @@ public final class ProducerSnapshot {
                 earlier.getOrDefault(entry.producerId(), List.of()).forEach(entry::add);
                 entry.add(new ProducerEntry.Batch(lastSequence, lastOffset, offsetDelta, timestamp));
             }
-            entry.seen(timestamp);
+            entry.noteActivity(timestamp);
             entry.coordinatorEpoch(in.getInt());
             entry.transactionStart(in.getLong());
             table.restore(entry);

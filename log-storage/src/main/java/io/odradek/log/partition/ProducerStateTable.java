@@ -29,7 +29,7 @@ final class ProducerStateTable {
     private final TreeSet<Long> openTransactions = new TreeSet<>();
 
     /** Ended, but their markers may not be committed yet; in the order of the markers. */
-    private final Deque<Ended> ended = new ArrayDeque<>();
+    private final Deque<EndedTransaction> endedTransaction = new ArrayDeque<>();
 
     private @Nullable ProducerEntry latest;
 
@@ -37,7 +37,7 @@ final class ProducerStateTable {
     private long lastMarker = -1;
 
     /** A transaction from its first record to its marker. */
-    private record Ended(long first, long marker) {}
+    private record EndedTransaction(long first, long marker) {}
 
     private @Nullable ProducerEntry find(long producerId) {
         ProducerEntry cached = latest;
@@ -52,15 +52,15 @@ final class ProducerStateTable {
     }
 
     /** Judges a batch from a client, before it is written. */
-    ProducerVerdict check(RecordBatchView batch) {
+    ProducerCheckResult check(RecordBatchView batch) {
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
             // A producer we know nothing of, perhaps because it expired: any sequence may start.
-            return ProducerVerdict.Accepted.ACCEPTED;
+            return ProducerCheckResult.Accepted.ACCEPTED;
         }
         int first = batch.baseSequence();
         if (batch.producerEpoch() < entry.epoch()) {
-            return new ProducerVerdict.Refused(
+            return new ProducerCheckResult.Rejected(
                     RejectReason.INVALID_PRODUCER_EPOCH,
                     "Producer "
                             + batch.producerId()
@@ -71,24 +71,24 @@ final class ProducerStateTable {
                             + " has been seen: a newer instance took over");
         }
         if (batch.producerEpoch() > entry.epoch()) {
-            return first == 0 ? ProducerVerdict.Accepted.ACCEPTED : gap(batch, "a new epoch starts with sequence 0");
+            return first == 0 ? ProducerCheckResult.Accepted.ACCEPTED : outOfOrder(batch, "a new epoch starts with sequence 0");
         }
-        ProducerEntry.Batch same = entry.find(first, batch.lastSequence());
-        if (same != null) {
-            return new ProducerVerdict.AlreadyThere(same.firstOffset(), same.lastOffset(), same.timestamp());
+        ProducerEntry.Batch duplicate = entry.find(first, batch.lastSequence());
+        if (duplicate != null) {
+            return new ProducerCheckResult.Duplicate(duplicate.firstOffset(), duplicate.lastOffset(), duplicate.timestamp());
         }
         if (entry.hasWritten(first, batch.lastSequence())) {
             // A client may have more under way than five batches: some at a leader that froze,
             // others since at the next one. Where exactly this one is nobody knows any more.
-            return new ProducerVerdict.AlreadyThere(-1, entry.lastOffset(), -1);
+            return new ProducerCheckResult.Duplicate(-1, entry.lastOffset(), -1);
         }
         return Sequences.follows(entry.lastSequence(), first)
-                ? ProducerVerdict.Accepted.ACCEPTED
-                : gap(batch, "the last one was " + entry.lastSequence());
+                ? ProducerCheckResult.Accepted.ACCEPTED
+                : outOfOrder(batch, "the last one was " + entry.lastSequence());
     }
 
-    private static ProducerVerdict gap(RecordBatchView batch, String why) {
-        return new ProducerVerdict.Refused(
+    private static ProducerCheckResult outOfOrder(RecordBatchView batch, String reason) {
+        return new ProducerCheckResult.Rejected(
                 RejectReason.OUT_OF_ORDER_SEQUENCE,
                 "Producer "
                         + batch.producerId()
@@ -97,17 +97,17 @@ final class ProducerStateTable {
                         + " sent sequence "
                         + batch.baseSequence()
                         + ", but "
-                        + why);
+                        + reason);
     }
 
     /** Judges a transaction marker, before it is written. */
-    ProducerVerdict checkMarker(RecordBatchView batch, TransactionMarker marker) {
+    ProducerCheckResult checkMarker(RecordBatchView batch, TransactionMarker marker) {
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
-            return ProducerVerdict.Accepted.ACCEPTED;
+            return ProducerCheckResult.Accepted.ACCEPTED;
         }
         if (batch.producerEpoch() < entry.epoch()) {
-            return new ProducerVerdict.Refused(
+            return new ProducerCheckResult.Rejected(
                     RejectReason.INVALID_PRODUCER_EPOCH,
                     "A marker for producer "
                             + batch.producerId()
@@ -118,7 +118,7 @@ final class ProducerStateTable {
                             + " has been seen");
         }
         if (marker.coordinatorEpoch() < entry.coordinatorEpoch()) {
-            return new ProducerVerdict.Refused(
+            return new ProducerCheckResult.Rejected(
                     RejectReason.COORDINATOR_FENCED,
                     "A marker comes from coordinator epoch "
                             + marker.coordinatorEpoch()
@@ -126,7 +126,7 @@ final class ProducerStateTable {
                             + entry.coordinatorEpoch()
                             + " has been seen");
         }
-        return ProducerVerdict.Accepted.ACCEPTED;
+        return ProducerCheckResult.Accepted.ACCEPTED;
     }
 
     /** Takes note of a batch that is in the log, whoever checked it. */
@@ -142,7 +142,7 @@ final class ProducerStateTable {
             latest = entry;
         }
         entry.epoch(batch.producerEpoch());
-        entry.seen(nowMs);
+        entry.noteActivity(nowMs);
         if (batch.isControl()) {
             throw new IllegalArgumentException("a marker is applied with its content");
         }
@@ -163,25 +163,25 @@ final class ProducerStateTable {
         entry.epoch(batch.producerEpoch());
         entry.coordinatorEpoch(marker.coordinatorEpoch());
         entry.lastMarker(lastMarker);
-        entry.seen(nowMs);
+        entry.noteActivity(nowMs);
         long start = entry.transactionStart();
         if (start < 0) {
             return null;
         }
         openTransactions.remove(start);
         entry.transactionStart(-1);
-        remember(new Ended(start, batch.baseOffset()));
+        remember(new EndedTransaction(start, batch.baseOffset()));
         long stable = openTransactions.isEmpty() ? batch.nextOffset() : openTransactions.first();
         return marker.commit() ? null : new AbortedTransaction(id, start, batch.baseOffset(), stable);
     }
 
     /** Of too many the two oldest are taken for one, which is undecided a little longer than it need be. */
-    private void remember(Ended transaction) {
-        ended.add(transaction);
-        if (ended.size() > ENDED_MAX) {
-            Ended first = ended.removeFirst();
-            Ended second = ended.removeFirst();
-            ended.addFirst(new Ended(Math.min(first.first, second.first), second.marker));
+    private void remember(EndedTransaction transaction) {
+        endedTransaction.add(transaction);
+        if (endedTransaction.size() > ENDED_MAX) {
+            EndedTransaction first = endedTransaction.removeFirst();
+            EndedTransaction second = endedTransaction.removeFirst();
+            endedTransaction.addFirst(new EndedTransaction(Math.min(first.first, second.first), second.marker));
         }
     }
 
@@ -190,10 +190,10 @@ final class ProducerStateTable {
      * remembered does not tell how things stood before: then the log must be read again.
      */
     boolean rollBack(long end) {
-        if (lastMarker >= end || !entries.values().stream().allMatch(e -> e.since() >= end || e.canRollBack(end))) {
+        if (lastMarker >= end || !entries.values().stream().allMatch(e -> e.knownSince() >= end || e.canRollBack(end))) {
             return false;
         }
-        entries.values().removeIf(e -> e.since() >= end);
+        entries.values().removeIf(e -> e.knownSince() >= end);
         entries.values().forEach(e -> e.rollBack(end));
         openTransactions.tailSet(end).clear();
         latest = null;
@@ -231,8 +231,8 @@ final class ProducerStateTable {
 
     /** Markers below {@code highWatermark} stay for ever: what they ended is decided. */
     void committed(long highWatermark) {
-        while (!ended.isEmpty() && ended.getFirst().marker < highWatermark) {
-            ended.removeFirst();
+        while (!endedTransaction.isEmpty() && endedTransaction.getFirst().marker < highWatermark) {
+            endedTransaction.removeFirst();
         }
     }
 
@@ -242,7 +242,7 @@ final class ProducerStateTable {
      */
     long firstUndecidedOffset() {
         long first = openTransactions.isEmpty() ? Long.MAX_VALUE : openTransactions.first();
-        for (Ended transaction : ended) {
+        for (EndedTransaction transaction : endedTransaction) {
             first = Math.min(first, transaction.first);
         }
         return first;
@@ -279,7 +279,7 @@ final class ProducerStateTable {
     void clear() {
         entries.clear();
         openTransactions.clear();
-        ended.clear();
+        endedTransaction.clear();
         latest = null;
         lastMarker = -1;
     }

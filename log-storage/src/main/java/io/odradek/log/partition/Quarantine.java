@@ -24,7 +24,7 @@ public final class Quarantine {
 
     /** Moves a closed log there, and returns its new place. */
     public static Path moveLog(Disk disk, Path log, long nowMs) throws IOException {
-        Path target = freePlace(disk, log, nowMs);
+        Path target = unusedPath(disk, log, nowMs);
         disk.rename(log, target);
         disk.syncDirectory(parent(target));
         disk.syncDirectory(parent(log));
@@ -33,7 +33,7 @@ public final class Quarantine {
 
     /** A new, empty directory for records of {@code log}. */
     public static Path createFor(Disk disk, Path log, long nowMs) throws IOException {
-        Path target = freePlace(disk, log, nowMs);
+        Path target = unusedPath(disk, log, nowMs);
         disk.createDirectories(target);
         disk.syncDirectory(parent(target));
         return target;
@@ -51,7 +51,7 @@ public final class Quarantine {
 
     /** Copies the end of a segment that is about to be truncated, if the disk has space. */
     static void saveTail(Disk disk, Path segment, DiskFile file, long position, long nowMs) throws IOException {
-        var _ = FullDisk.allows(() -> {
+        var _ = OptionalWrites.tryWrite(() -> {
             Path copy = createFor(disk, parent(segment), nowMs).resolve(segment.getFileName());
             copy(disk, file, position, file.size(), copy);
             LOG.warn("Quarantined {} from position {} on as {}", segment, position, copy);
@@ -60,7 +60,7 @@ public final class Quarantine {
 
     /** Moves a segment file there, if the disk has space for a directory. The caller fsyncs the log's directory. */
     static void moveSegment(Disk disk, Path segment, long nowMs) throws IOException {
-        var _ = FullDisk.allows(() -> {
+        var _ = OptionalWrites.tryWrite(() -> {
             Path target = createFor(disk, parent(segment), nowMs);
             disk.rename(segment, target.resolve(segment.getFileName()));
             disk.syncDirectory(target);
@@ -99,7 +99,7 @@ public final class Quarantine {
         disk.delete(path);
     }
 
-    private static Path freePlace(Disk disk, Path log, long nowMs) throws IOException {
+    private static Path unusedPath(Disk disk, Path log, long nowMs) throws IOException {
         Path root = log.resolveSibling(NAME);
         for (long time = nowMs; ; time++) {
             Path target = root.resolve(Long.toString(time)).resolve(log.getFileName());

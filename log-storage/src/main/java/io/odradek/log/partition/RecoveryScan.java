@@ -22,7 +22,7 @@ final class RecoveryScan {
 
     private static final int CHUNK = 1 << 20;
 
-    private final LogParts parts;
+    private final LogState parts;
     private final long nowMs;
     private final BatchValidator validator = new BatchValidator();
     private final RecordBatchView view = new RecordBatchView();
@@ -36,7 +36,7 @@ final class RecoveryScan {
     private ByteBuffer chunk = ByteBuffer.allocate(0);
 
     /** @param saved the epochs as leader-epoch-checkpoint has them */
-    RecoveryScan(LogParts parts, EpochHistory saved, long nowMs) {
+    RecoveryScan(LogState parts, EpochHistory saved, long nowMs) {
         this.saved = saved;
         this.parts = parts;
         this.nowMs = nowMs;
@@ -44,7 +44,7 @@ final class RecoveryScan {
 
     /** Returns what stopped the scan before the end of the file, or null. */
     @Nullable
-    DamageReport run(Segment segment) throws IOException {
+    InvalidBatchReport run(Segment segment) throws IOException {
         DiskFile file = segment.sharedFile().file();
         int fileSize = segment.fileSize();
         int from = segment.sizeInBytes();
@@ -57,19 +57,19 @@ final class RecoveryScan {
                 return null;
             }
             int available = chunk.limit() - start;
-            int wanted = available < BatchFormat.RECORDS ? BatchFormat.RECORDS : size(start);
-            if (wanted > available && wanted <= fileSize - position && available < fileSize - position) {
-                chunk = ByteBuffer.allocate(Math.max(Math.min(CHUNK, fileSize - position), wanted));
+            int needed = available < BatchFormat.RECORDS ? BatchFormat.RECORDS : size(start);
+            if (needed > available && needed <= fileSize - position && available < fileSize - position) {
+                chunk = ByteBuffer.allocate(Math.max(Math.min(CHUNK, fileSize - position), needed));
                 fill(file, position, fileSize);
                 start = 0;
                 continue;
             }
             view.wrap(chunk, start);
-            String wrong = check(segment, available);
-            if (wrong != null) {
-                return new DamageReport(segment.path(), file, position, fileSize, segment.nextOffset(), wrong);
+            String problem = check(segment, available);
+            if (problem != null) {
+                return new InvalidBatchReport(segment.path(), file, position, fileSize, segment.nextOffset(), problem);
             }
-            take(segment);
+            accept(segment);
             start += view.sizeInBytes();
         }
     }
@@ -90,17 +90,17 @@ final class RecoveryScan {
         return null;
     }
 
-    private void take(Segment segment) throws IOException {
+    private void accept(Segment segment) throws IOException {
         checkEpoch();
         lastExpected = segment.nextOffset();
         lastBase = view.baseOffset();
         segment.index(view);
         parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
-        note(view.leaderEpoch(), view.baseOffset(), view.lastOffset());
+        noteEpoch(view.leaderEpoch(), view.baseOffset(), view.lastOffset());
         if (view.producerId() >= 0) {
             TransactionMarker marker =
                     view.isControl() ? TransactionMarker.find(view).orElse(null) : null;
-            AbortedTransaction aborted = ProducerReplay.show(parts.producers, view, marker, nowMs);
+            AbortedTransaction aborted = ProducerReplay.apply(parts.producers, view, marker, nowMs);
             if (aborted != null) {
                 segment.aborted(aborted);
             }
@@ -130,7 +130,7 @@ final class RecoveryScan {
         }
     }
 
-    private void note(int epoch, long first, long last) {
+    private void noteEpoch(int epoch, long first, long last) {
         if (epoch < 0) {
             return;
         }

@@ -15,16 +15,16 @@ public record Retention(long maxAgeMs, long maxBytes) {
     }
 
     /**
-     * @param youngestMs the largest timestamp of the segment
+     * @param maxTimestampMs the largest timestamp of the segment
      */
-    boolean isTooOld(long youngestMs, long nowMs) {
-        return maxAgeMs >= 0 && nowMs - youngestMs > maxAgeMs;
+    boolean isTooOld(long maxTimestampMs, long nowMs) {
+        return maxAgeMs >= 0 && nowMs - maxTimestampMs > maxAgeMs;
     }
 
     /**
-     * @param rest what there is without the segment
+     * @param remainingBytes what there is without the segment
      */
-    boolean isTooMuch(long rest) {
-        return maxBytes >= 0 && rest >= maxBytes;
+    boolean exceedsSize(long remainingBytes) {
+        return maxBytes >= 0 && remainingBytes >= maxBytes;
     }
 }

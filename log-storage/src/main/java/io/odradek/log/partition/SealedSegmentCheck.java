@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Verifies the segments that recovery does not scan, at a few kilobytes each. Segments join without gaps, even after compaction,
  * so one that does not end where the next begins is short, or is followed by a missing one. Confined.
  */
-record SealedSegmentCheck(LogParts parts, long logStart, long importedTo, long nowMs) {
+record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(SealedSegmentCheck.class);
 
     /**
@@ -76,7 +76,7 @@ record SealedSegmentCheck(LogParts parts, long logStart, long importedTo, long n
     /** So that the only replica of a partition can still serve the records around the hole. */
     private void removePartialBatch(Path path, DiskFile log, SegmentTail tail) throws IOException {
         int position = (int) tail.position();
-        var probe = new DamageProbe(log, (int) Math.min(log.size(), Integer.MAX_VALUE), tail.nextOffset());
+        var probe = new CorruptionProbe(log, (int) Math.min(log.size(), Integer.MAX_VALUE), tail.nextOffset());
         if (position < log.size() && probe.endsInside(position) && probe.validBatchAfter(position) < 0) {
             Quarantine.saveTail(parts.disk, path, log, position, nowMs);
             log.truncate(position);

@@ -91,7 +91,7 @@ final class SegmentChecksums {
     }
 
     private void extend(boolean fsync) throws IOException {
-        boolean written = FullDisk.allows(() -> {
+        boolean written = OptionalWrites.tryWrite(() -> {
             for (int i = 0; i < INDEXES.size(); i++) {
                 Path index = path(INDEXES.get(i));
                 long size = size(index);

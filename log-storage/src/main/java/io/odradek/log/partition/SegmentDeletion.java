@@ -24,7 +24,7 @@ public final class SegmentDeletion {
     /**
      * @param open those of them that are to be closed
      */
-    SegmentDeletion(LogParts log, List<Long> baseOffsets, List<Segment> open) {
+    SegmentDeletion(LogState log, List<Long> baseOffsets, List<Segment> open) {
         this.disk = log.disk;
         this.directory = log.directory;
         this.marker = log.startMarker;

@@ -3,7 +3,7 @@ package io.odradek.log.partition;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.DeliveryScan;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
@@ -29,17 +29,17 @@ final class SegmentList {
         @Nullable
         Segment segment;
 
-        CleanPlan.@Nullable Sealed facts;
+        CleanPlan.@Nullable Sealed summary;
 
         @Nullable
-        Aborts aborts;
+        AbortedSummary aborts;
 
         @Nullable
         DeliveryScan deliveries;
 
         // Whether an I/O thread has read what opening reads, and what it met. Each holds for one opening.
-        volatile boolean brought;
-        volatile @Nullable IOException notBrought;
+        volatile boolean prefetched;
+        volatile @Nullable IOException prefetchFailure;
 
         /** Whether the offset and time indexes match their checksums; null until they were compared. */
         volatile @Nullable Boolean indexesValid = true;
@@ -105,7 +105,7 @@ final class SegmentList {
         if (segment == null) {
             awaitFiles(entry);
             rebuildIfCorrupt(entry, indexIntervalBytes);
-            segment = Impatience.whole(
+            segment = NonBlockingReader.allowBlocking(
                     () -> Segment.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
             entry.segment = segment;
         }
@@ -124,7 +124,7 @@ final class SegmentList {
 
     private void rebuildIfCorrupt(Entry entry, int indexIntervalBytes) throws IOException {
         if (!hasValidIndexes(entry)) {
-            entry.indexesValid = Impatience.whole(() -> {
+            entry.indexesValid = NonBlockingReader.allowBlocking(() -> {
                 rebuild(entry.baseOffset, indexIntervalBytes);
                 return true;
             });
@@ -144,46 +144,46 @@ final class SegmentList {
 
     /** Puts an impatient reader off until an I/O thread has brought the segment's files. */
     private void awaitFiles(Entry entry) throws IOException {
-        if (!entry.brought) {
-            Impatience.putOff(() -> bring(entry));
+        if (!entry.prefetched) {
+            NonBlockingReader.defer(() -> prefetch(entry));
         }
-        @Nullable IOException failure = entry.notBrought;
-        entry.brought = false;
-        entry.notBrought = null;
+        @Nullable IOException failure = entry.prefetchFailure;
+        entry.prefetched = false;
+        entry.prefetchFailure = null;
         if (failure != null) {
             throw failure;
         }
     }
 
     /** On an I/O thread. */
-    private void bring(Entry entry) {
+    private void prefetch(Entry entry) {
         try {
-            Segment.bring(disk, directory, entry.baseOffset);
+            Segment.prefetch(disk, directory, entry.baseOffset);
             var _ = hasValidIndexes(entry);
         } catch (IOException e) {
-            entry.notBrought = e;
+            entry.prefetchFailure = e;
         }
-        entry.brought = true;
+        entry.prefetched = true;
     }
 
     /** What is known of a segment's aborted transactions without opening it; null where that is nothing. */
     @Nullable
-    Aborts aborts(int i) throws IOException {
+    AbortedSummary aborts(int i) throws IOException {
         Entry entry = entries.get(i);
         if (entry.aborts == null
                 && entry.segment == null
                 && !disk.exists(SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.TRANSACTION_INDEX))) {
-            entry.aborts = Aborts.NONE;
+            entry.aborts = AbortedSummary.NONE;
         }
         return entry.aborts;
     }
 
     /** A reader has seen all aborted transactions of a segment. The active one may get more. */
-    void learn(int i, Aborts aborts) {
+    void cacheAborted(int i, AbortedSummary aborts) {
         Entry entry = entries.get(i);
         if (i + 1 < entries.size() && entry.aborts == null) {
             entry.aborts = aborts;
-            Impatience.progressed();
+            NonBlockingReader.noteProgress();
         }
     }
 
@@ -223,21 +223,21 @@ final class SegmentList {
     /** What is known of a segment that takes no more; looked up once, and remembered. */
     CleanPlan.Sealed sealed(int i, int indexIntervalBytes) throws IOException {
         Entry entry = entries.get(i);
-        CleanPlan.@Nullable Sealed known = entry.facts;
+        CleanPlan.@Nullable Sealed known = entry.summary;
         if (known == null) {
             boolean open = entry.segment != null;
-            known = facts(i, get(i, indexIntervalBytes));
-            entry.facts = known;
-            Impatience.progressed();
+            known = summarize(i, get(i, indexIntervalBytes));
+            entry.summary = known;
+            NonBlockingReader.noteProgress();
             if (!open) {
-                closed(entry);
+                closeEntry(entry);
                 entry.segment = null;
             }
         }
         return known;
     }
 
-    private CleanPlan.Sealed facts(int i, Segment segment) {
+    private CleanPlan.Sealed summarize(int i, Segment segment) {
         return new CleanPlan.Sealed(
                 baseOffset(i), endOffset(i), segment.sizeInBytes(), segment.indexBytes(), segment.maxTimestamp());
     }
@@ -263,18 +263,18 @@ final class SegmentList {
      * returns those of them that were open, closed.
      */
     List<Segment> replace(int first, int count) throws IOException {
-        List<Segment> gone = new ArrayList<>();
+        List<Segment> removed = new ArrayList<>();
         List<Entry> old = entries.subList(first, first + count);
         for (Entry entry : old) {
-            closed(entry);
+            closeEntry(entry);
             if (entry.segment != null) {
-                gone.add(entry.segment);
+                removed.add(entry.segment);
             }
         }
         long baseOffset = old.getFirst().baseOffset;
         old.clear();
         entries.add(first, new Entry(baseOffset, null));
-        return gone;
+        return removed;
     }
 
     /** The segment that would hold {@code offset}, or -1 if it lies before the first. */
@@ -329,10 +329,10 @@ final class SegmentList {
     long removeLast() throws IOException {
         Entry last = entries.removeLast();
         endOfUnopened = last.baseOffset;
-        return closed(last);
+        return closeEntry(last);
     }
 
-    private static long closed(Entry entry) throws IOException {
+    private static long closeEntry(Entry entry) throws IOException {
         if (entry.segment != null) {
             entry.segment.closeHandles();
         }
@@ -342,7 +342,7 @@ final class SegmentList {
     /** Reopens what is now the last segment as the active one, when it was only known by name. */
     void activate(int indexIntervalBytes, long endOffset) throws IOException {
         Entry entry = entries.getLast();
-        entry.facts = null;
+        entry.summary = null;
         entry.aborts = null;
         if (entry.segment == null) {
             rebuildIfCorrupt(entry, indexIntervalBytes);
@@ -360,12 +360,12 @@ final class SegmentList {
     }
 
     /** Gives up sealed segments' handles, and what is kept in memory of them but their facts. */
-    void forgetSealed(List<Segment> except) throws IOException {
+    void releaseSealed(List<Segment> except) throws IOException {
         for (int i = 0; i + 1 < entries.size(); i++) {
             Entry entry = entries.get(i);
             Segment segment = entry.segment;
             if (segment != null && !except.contains(segment)) {
-                entry.facts = facts(i, segment);
+                entry.summary = summarize(i, segment);
                 segment.closeHandles();
                 entry.segment = null;
             }

@@ -15,14 +15,14 @@ import java.util.TreeSet;
 
 /** Lists a log's directory for recovery, and removes what an interrupted operation left there. Confined. */
 final class SegmentListing {
-    private final LogParts parts;
+    private final LogState parts;
     private final Disk disk;
     private final Path directory;
     private final TreeSet<Long> bases = new TreeSet<>();
     private final Set<Long> indexed = new HashSet<>();
     private long importedTo = -1;
 
-    SegmentListing(LogParts parts) {
+    SegmentListing(LogState parts) {
         this.parts = parts;
         this.disk = parts.disk;
         this.directory = parts.directory;
@@ -67,7 +67,7 @@ final class SegmentListing {
             parts.integrity.found(file);
             parts.startMarker.found(file);
             parts.gaps.found(file);
-            if (file.endsWith(Truncation.MARK)) {
+            if (file.endsWith(PendingTruncation.MARKER_FILE)) {
                 parts.truncation.found();
             }
             if (file.toString().endsWith(".tmp")) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 final class TimeLookup {
 
     /** What one batch may unpack to here; beyond it the answer is the batch's first offset. */
-    private static final int UNPACK_BYTES_MAX = 64 << 20;
+    private static final int MAX_DECOMPRESSED_BYTES = 64 << 20;
 
     private final SegmentList segments;
     private final EpochHistory epochs;
@@ -62,7 +62,7 @@ final class TimeLookup {
             while (headers.next()) {
                 RecordBatchView batch = headers.header();
                 if (batch.maxTimestamp() > timeMs && batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
-                    return Optional.of(answer(batch.baseOffset(), batch.maxTimestamp(), batch));
+                    return Optional.of(result(batch.baseOffset(), batch.maxTimestamp(), batch));
                 }
             }
         }
@@ -101,7 +101,7 @@ final class TimeLookup {
     private static long largestFrom(RecordBatchView batch, long startOffset) {
         long largest = BatchFormat.NO_TIMESTAMP;
         try {
-            RecordIterator records = new RecordIterator(batch, UNPACK_BYTES_MAX);
+            RecordIterator records = new RecordIterator(batch, MAX_DECOMPRESSED_BYTES);
             while (records.hasNext()) {
                 LogRecord record = records.next();
                 if (record.offset() >= startOffset) {
@@ -129,22 +129,22 @@ final class TimeLookup {
             throws IOException {
         RecordBatchView batch = segment.readBatch(position);
         try {
-            RecordIterator records = new RecordIterator(batch, UNPACK_BYTES_MAX);
+            RecordIterator records = new RecordIterator(batch, MAX_DECOMPRESSED_BYTES);
             while (records.hasNext()) {
                 LogRecord record = records.next();
                 if (record.timestamp() >= timestamp && record.offset() >= startOffset) {
-                    return Optional.of(answer(record.offset(), record.timestamp(), batch));
+                    return Optional.of(result(record.offset(), record.timestamp(), batch));
                 }
             }
             return Optional.empty();
         } catch (MalformedRecordException e) {
             // Produced like that; whoever reads from the batch's start misses nothing.
             long offset = Math.max(startOffset, batch.baseOffset());
-            return Optional.of(answer(offset, batch.maxTimestamp(), batch));
+            return Optional.of(result(offset, batch.maxTimestamp(), batch));
         }
     }
 
-    private TimestampedOffset answer(long offset, long timestamp, RecordBatchView batch) {
+    private TimestampedOffset result(long offset, long timestamp, RecordBatchView batch) {
         int epoch = batch.leaderEpoch() >= 0 ? batch.leaderEpoch() : epochs.epochAt(offset);
         return new TimestampedOffset(offset, timestamp, epoch);
     }

@@ -3,7 +3,7 @@ package io.odradek.log.segment;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +31,7 @@ public final class HeaderScan {
         this(file, null, start, end);
     }
 
-    /** Heeds the {@link Impatience} of who looks. */
+    /** Heeds the {@link NonBlockingReader} of who looks. */
     HeaderScan(SharedFile file, long start, long end) {
         this(file.file(), file, start, end);
     }
@@ -53,7 +53,7 @@ public final class HeaderScan {
         if (next < chunkStart || next + BatchFormat.RECORDS > chunkStart + chunk.limit()) {
             int bytes = (int) Math.min(CHUNK, end - next);
             if (ofSegment != null) {
-                Impatience.beforeRead(ofSegment, next, bytes);
+                NonBlockingReader.beforeRead(ofSegment, next, bytes);
             }
             chunk.clear().limit(bytes);
             chunkStart = next;

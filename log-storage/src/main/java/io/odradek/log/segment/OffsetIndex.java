@@ -15,24 +15,24 @@ final class OffsetIndex {
     static final int ENTRY_BYTES = 8;
 
     private final long baseOffset;
-    private final EntryFile entries;
+    private final IndexFile entries;
 
-    private OffsetIndex(long baseOffset, EntryFile entries) {
+    private OffsetIndex(long baseOffset, IndexFile entries) {
         this.baseOffset = baseOffset;
         this.entries = entries;
     }
 
     static OffsetIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX + suffix);
-        return new OffsetIndex(baseOffset, EntryFile.fresh(disk, path, ENTRY_BYTES));
+        return new OffsetIndex(baseOffset, IndexFile.fresh(disk, path, ENTRY_BYTES));
     }
 
     static OffsetIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX);
-        return new OffsetIndex(baseOffset, EntryFile.existing(disk, path, ENTRY_BYTES));
+        return new OffsetIndex(baseOffset, IndexFile.existing(disk, path, ENTRY_BYTES));
     }
 
-    EntryFile entries() {
+    IndexFile entries() {
         return entries;
     }
 
@@ -60,7 +60,7 @@ final class OffsetIndex {
 
     /** Where to start looking for {@code offset}: the entry of a batch at or before it, or -1. */
     int entryFor(long offset) throws IOException {
-        return entries.leading(one -> offset(one) <= offset) - 1;
+        return entries.countLeading(one -> offset(one) <= offset) - 1;
     }
 
     /** The position of the last indexed batch that starts at or before {@code position}, or 0. */
@@ -71,7 +71,7 @@ final class OffsetIndex {
 
     /** How many entries point below {@code position}. */
     int entriesBelow(long position) throws IOException {
-        return entries.leading(entry -> position(entry) < position);
+        return entries.countLeading(entry -> position(entry) < position);
     }
 
     /** Whether offsets and positions grow and stay inside a log of this size. Reads everything. */

@@ -5,7 +5,7 @@ import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.SharedFile;
 import java.io.Closeable;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #write} puts bytes at the end and {@link #index} tells the segment what they were; only
  * after both does the segment know them. A write that failed leaves it as it was, except for bytes
- * behind {@link #sizeInBytes} which {@link #cutBack} removes. A segment that is not touched holds
+ * behind {@link #sizeInBytes} which {@link #truncateToValidSize} removes. A segment that is not touched holds
  * no open file.
  */
 public final class Segment {
@@ -40,7 +40,7 @@ public final class Segment {
     private @Nullable SharedFile file;
 
     /** Null until somebody asks for it. */
-    private @Nullable AbortedIndex aborted;
+    private @Nullable TransactionIndex aborted;
 
     private int size;
     private long nextOffset;
@@ -52,7 +52,7 @@ public final class Segment {
     private boolean firstIsKnown;
 
     /** No batch so far has readable records, so the next one that does is the first. */
-    private boolean firstIsToCome;
+    private boolean firstIsPending;
 
     private int bytesSinceIndexEntry;
 
@@ -93,7 +93,7 @@ public final class Segment {
     public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, String suffix)
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, false, suffix);
-        return segment.opened(() -> {
+        return segment.openOrClose(() -> {
             SharedFile file = new SharedFile(disk.open(segment.path, Disk.Mode.CREATE));
             segment.file = file;
             if (file.file().size() > 0) {
@@ -101,19 +101,19 @@ public final class Segment {
             }
             segment.offsets.entries().truncate(0);
             segment.times.entries().truncate(0);
-            segment.aborted = AbortedIndex.fresh(disk, directory, baseOffset, suffix);
+            segment.aborted = TransactionIndex.fresh(disk, directory, baseOffset, suffix);
         });
     }
 
     /** Work on files, in which every step may fail. */
-    private interface Steps {
+    private interface OpenAction {
         void run() throws IOException;
     }
 
     /** What could not be opened holds no file open. */
-    private Segment opened(Steps steps) throws IOException {
+    private Segment openOrClose(OpenAction action) throws IOException {
         try {
-            steps.run();
+            action.run();
             return this;
         } catch (IOException | RuntimeException e) {
             try {
@@ -132,10 +132,10 @@ public final class Segment {
     public static Segment openSealed(Disk disk, Path directory, long baseOffset, long endOffset, int indexIntervalBytes)
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
-        return segment.opened(() -> {
+        return segment.openOrClose(() -> {
             segment.size = segment.fileSize();
             segment.nextOffset = endOffset;
-            if (!segment.indexesLookSane()) {
+            if (!segment.indexesArePlausible()) {
                 segment.rebuild();
                 segment.nextOffset = endOffset;
             }
@@ -147,8 +147,8 @@ public final class Segment {
      * Brings what {@link #openSealed} reads into the system's caches: the files' names and the indexes' ends. Changes
      * nothing, so any thread may, whatever happens to the segment meanwhile.
      */
-    public static void bring(Disk disk, Path directory, long baseOffset) throws IOException {
-        ByteBuffer end = ByteBuffer.allocate(EntryFile.PAGE_BYTES_MAX);
+    public static void prefetch(Disk disk, Path directory, long baseOffset) throws IOException {
+        ByteBuffer end = ByteBuffer.allocate(IndexFile.PAGE_BYTES_MAX);
         for (String suffix : SegmentFiles.OWN) {
             try (DiskFile file = disk.open(SegmentFiles.of(directory, baseOffset, suffix), Disk.Mode.READ)) {
                 if (!suffix.equals(SegmentFiles.LOG)) {
@@ -164,11 +164,11 @@ public final class Segment {
     public static void rebuildIndexes(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
-        segment.opened(segment::rebuild).closeHandles();
+        segment.openOrClose(segment::rebuild).closeHandles();
     }
 
     /** The last entries say enough: indexes are damaged by being cut short or by being absent. */
-    private boolean indexesLookSane() throws IOException {
+    private boolean indexesArePlausible() throws IOException {
         int n = offsets.count();
         int t = times.count();
         return (n == 0
@@ -188,14 +188,14 @@ public final class Segment {
         HeaderScan scan = new HeaderScan(log(), 0, end);
         while (scan.next()) {
             if (!mayFollow(scan.header())) {
-                throw new DamagedSegmentException(path, size);
+                throw new CorruptSegmentException(path, size);
             }
             index(scan.header());
             prepareAppend();
         }
         recent.clear();
         if (size != end) {
-            throw new DamagedSegmentException(path, size);
+            throw new CorruptSegmentException(path, size);
         }
         for (SharedFile shared : filesForCheckpoint()) {
             shared.file().sync();
@@ -221,7 +221,7 @@ public final class Segment {
             Disk disk, Path directory, long baseOffset, long trustedOffset, int indexIntervalBytes) throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
         boolean[] restored = {false};
-        segment.opened(() -> restored[0] = segment.restore(trustedOffset, segment.fileSize()));
+        segment.openOrClose(() -> restored[0] = segment.restore(trustedOffset, segment.fileSize()));
         if (restored[0]) {
             return segment;
         }
@@ -233,7 +233,7 @@ public final class Segment {
     public static Segment openUntrusted(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
-        return segment.opened(() -> {
+        return segment.openOrClose(() -> {
             segment.offsets.truncate(0);
             segment.times.truncate(0);
             segment.clearAborted();
@@ -272,7 +272,7 @@ public final class Segment {
             if (batch.lastOffset() >= trustedOffset) {
                 return false;
             }
-            remember(batch);
+            updateBounds(batch);
         }
         bytesSinceIndexEntry = size - start;
         return !first || keep == 0;
@@ -322,13 +322,13 @@ public final class Segment {
 
     /** The largest timestamp of the first batch that has records, or -1. */
     public long firstTimestamp() throws IOException {
-        if (!firstIsKnown && !firstIsToCome && size > 0) {
+        if (!firstIsKnown && !firstIsPending && size > 0) {
             HeaderScan scan = headersFrom(0);
             while (!firstIsKnown && scan.next()) {
                 firstIsKnown = scan.header().recordCount() > 0;
                 firstTimestamp = firstIsKnown ? scan.header().maxTimestamp() : firstTimestamp;
             }
-            firstIsToCome = !firstIsKnown;
+            firstIsPending = !firstIsKnown;
         }
         return firstTimestamp;
     }
@@ -363,10 +363,10 @@ public final class Segment {
     }
 
     /** The aborted transactions that end here; the first call looks for their file. */
-    public AbortedIndex aborted() throws IOException {
-        AbortedIndex known = aborted;
+    public TransactionIndex aborted() throws IOException {
+        TransactionIndex known = aborted;
         if (known == null) {
-            known = AbortedIndex.existing(disk, directory, baseOffset);
+            known = TransactionIndex.existing(disk, directory, baseOffset);
             aborted = known;
         }
         return known;
@@ -410,7 +410,7 @@ public final class Segment {
     }
 
     /** After a failed {@link #write}: removes what it may have left behind. */
-    public void cutBack() throws IOException {
+    public void truncateToValidSize() throws IOException {
         log().truncate(size);
     }
 
@@ -423,7 +423,7 @@ public final class Segment {
                 nextOffset);
         int position = size;
         recent.add(batch.baseOffset(), position);
-        remember(batch);
+        updateBounds(batch);
         if (bytesSinceIndexEntry > indexIntervalBytes) {
             offsets.append(batch.lastOffset(), position);
             times.maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
@@ -432,13 +432,13 @@ public final class Segment {
         bytesSinceIndexEntry += batch.sizeInBytes();
     }
 
-    private void remember(RecordBatchView batch) {
+    private void updateBounds(RecordBatchView batch) {
         // Compaction leaves headers without records: nothing there has a time.
         long timestamp = batch.recordCount() == 0 ? BatchFormat.NO_TIMESTAMP : batch.maxTimestamp();
-        if (size == 0 || firstIsToCome) {
+        if (size == 0 || firstIsPending) {
             firstTimestamp = timestamp;
             firstIsKnown = batch.recordCount() > 0;
-            firstIsToCome = !firstIsKnown;
+            firstIsPending = !firstIsKnown;
         }
         if (timestamp > maxTimestamp) {
             maxTimestamp = timestamp;
@@ -483,7 +483,7 @@ public final class Segment {
         while (scan.next()) {
             // No checksum covers a base offset. One that became smaller would hide its batch from readers.
             if (scan.header().baseOffset() < baseAtLeast || scan.header().lastOffset() < lastAtLeast) {
-                throw new DamagedSegmentException(path, scan.position());
+                throw new CorruptSegmentException(path, scan.position());
             }
             baseAtLeast = scan.header().nextOffset();
             if (scan.header().lastOffset() >= offset) {
@@ -508,14 +508,14 @@ public final class Segment {
         return boundary;
     }
 
-    /** The base offset of the batch at a boundary before the segment's end; {@code otherwise} where none is. */
-    public long offsetAt(int position, long otherwise) throws IOException {
+    /** The base offset of the batch at a boundary before the segment's end; {@code fallback} where none is. */
+    public long offsetAt(int position, long fallback) throws IOException {
         long known = recent.offsetAt(position);
         if (known >= 0) {
             return known;
         }
         HeaderScan scan = headersFrom(position);
-        return scan.next() ? scan.header().baseOffset() : otherwise;
+        return scan.next() ? scan.header().baseOffset() : fallback;
     }
 
     /** A scan of the headers from a batch boundary to the segment's end. */
@@ -533,17 +533,17 @@ public final class Segment {
         ByteBuffer header = readFully(position, BatchFormat.RECORDS);
         int batchBytes = new RecordBatchView().wrap(header, 0).sizeInBytes();
         if (batchBytes < BatchFormat.RECORDS || batchBytes > size - position) {
-            throw new DamagedSegmentException(path, position);
+            throw new CorruptSegmentException(path, position);
         }
         return new RecordBatchView().wrap(readFully(position, batchBytes), 0);
     }
 
     private ByteBuffer readFully(long position, int bytes) throws IOException {
-        Impatience.beforeRead(sharedFile(), position, bytes);
+        NonBlockingReader.beforeRead(sharedFile(), position, bytes);
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
         while (buffer.hasRemaining()) {
             if (log().read(buffer, position + buffer.position()) < 0) {
-                throw new DamagedSegmentException(path, position);
+                throw new CorruptSegmentException(path, position);
             }
         }
         return buffer.flip();
@@ -557,7 +557,7 @@ public final class Segment {
     /** A scan that should have reached the end did not: the file is not what was written. */
     private void requireEnd(HeaderScan scan) throws IOException {
         if (scan.nextPosition() != size) {
-            throw new DamagedSegmentException(path, scan.nextPosition());
+            throw new CorruptSegmentException(path, scan.nextPosition());
         }
     }
 
@@ -582,16 +582,16 @@ public final class Segment {
         offsetOfMaxTimestamp = baseOffset;
         firstTimestamp = BatchFormat.NO_TIMESTAMP;
         firstIsKnown = false;
-        firstIsToCome = false;
+        firstIsPending = false;
         loadMaxTimestamp();
         int start = kept == 0 ? 0 : offsets.position(kept - 1);
         size = start;
         HeaderScan scan = new HeaderScan(log(), start, keepBytes);
         while (scan.next()) {
-            remember(scan.header());
+            updateBounds(scan.header());
         }
         if (size != keepBytes) {
-            throw new DamagedSegmentException(path, size);
+            throw new CorruptSegmentException(path, size);
         }
         bytesSinceIndexEntry = size - start;
         return nextOffset;
@@ -603,7 +603,7 @@ public final class Segment {
     public void closeHandles() throws IOException {
         SharedFile shared = file;
         file = null;
-        AbortedIndex index = aborted;
+        TransactionIndex index = aborted;
         // One that cannot be closed must not keep the others open.
         try (Closeable _ = index == null ? null : index::closeHandle;
                 Closeable _ = times.entries()::closeHandle;

@@ -15,23 +15,23 @@ final class TimeIndex {
     static final int ENTRY_BYTES = 12;
 
     private final long baseOffset;
-    private final EntryFile entries;
+    private final IndexFile entries;
     private long lastTimestamp = -1;
     private long lastOffset = -1;
 
-    private TimeIndex(long baseOffset, EntryFile entries) {
+    private TimeIndex(long baseOffset, IndexFile entries) {
         this.baseOffset = baseOffset;
         this.entries = entries;
     }
 
     static TimeIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX + suffix);
-        return new TimeIndex(baseOffset, EntryFile.fresh(disk, path, ENTRY_BYTES));
+        return new TimeIndex(baseOffset, IndexFile.fresh(disk, path, ENTRY_BYTES));
     }
 
     static TimeIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX);
-        TimeIndex index = new TimeIndex(baseOffset, EntryFile.existing(disk, path, ENTRY_BYTES));
+        TimeIndex index = new TimeIndex(baseOffset, IndexFile.existing(disk, path, ENTRY_BYTES));
         try {
             index.loadLast();
         } catch (IOException e) {
@@ -41,7 +41,7 @@ final class TimeIndex {
         return index;
     }
 
-    EntryFile entries() {
+    IndexFile entries() {
         return entries;
     }
 
@@ -84,7 +84,7 @@ final class TimeIndex {
 
     /** An offset at or before the first batch that reaches {@code timestamp}. */
     long offsetFor(long timestamp) throws IOException {
-        int earlier = entries.leading(entry -> timestamp(entry) < timestamp);
+        int earlier = entries.countLeading(entry -> timestamp(entry) < timestamp);
         return earlier == 0 ? baseOffset : offset(earlier - 1);
     }
 

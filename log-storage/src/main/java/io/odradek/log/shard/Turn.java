@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * loop writes it, at next to no cost; whoever watches the loop reads it.
  */
 public final class Turn {
-    private static final long AT_REST = 0;
+    private static final long IDLE = 0;
 
-    private final AtomicLong since = new AtomicLong(AT_REST);
+    private final AtomicLong since = new AtomicLong(IDLE);
     private volatile @Nullable ThreadTimes thread;
 
     /** Called by the loop's thread before its first turn. */
@@ -26,7 +26,7 @@ public final class Turn {
 
     /** The loop waits for something to do. */
     public void ends() {
-        since.setRelease(AT_REST);
+        since.setRelease(IDLE);
     }
 
     /** When the turn began, by {@link System#nanoTime}; 0 while the loop is at rest. */

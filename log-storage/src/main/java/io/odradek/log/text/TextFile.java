@@ -31,11 +31,11 @@ public final class TextFile {
      * @throws IOException naming the line that is in another encoding
      */
     static String decode(ByteBuffer bytes, Predicate<String> isComment) throws IOException {
-        String text = wide(bytes) ? utf16(bytes) : utf8(bytes, isComment);
+        String text = isUtf16(bytes) ? utf16(bytes) : utf8(bytes, isComment);
         return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
     }
 
-    private static boolean wide(ByteBuffer bytes) {
+    private static boolean isUtf16(ByteBuffer bytes) {
         if (bytes.remaining() < 2) {
             return false;
         }

@@ -46,7 +46,7 @@ final class ApacheRecordsTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void whatApacheWritesIsAcceptedPatchedAndRead(Compression codec) {
+    void batchesWrittenByApacheAreAcceptedAndRead(Compression codec) {
         List<SimpleRecord> sent = new ArrayList<>();
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 3000; i++) {
@@ -106,7 +106,7 @@ final class ApacheRecordsTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void whatWeWriteApacheReads(Compression codec) {
+    void ourBatchesAreReadByApache(Compression codec) {
         BatchBuilder builder = new BatchBuilder()
                 .baseOffset(70)
                 .leaderEpoch(3)
@@ -148,8 +148,8 @@ final class ApacheRecordsTest {
                 .buffer()
                 .duplicate();
         RecordBatchView view = new RecordBatchView().wrap(bytes, bytes.position());
-        BatchRules stamped = new BatchRules(1 << 20, TimestampType.LOG_APPEND_TIME, 0, 0, false);
-        assertNull(new BatchValidator().checkProduced(view, bytes.remaining(), stamped, 12345));
+        BatchRules logAppendTime = new BatchRules(1 << 20, TimestampType.LOG_APPEND_TIME, 0, 0, false);
+        assertNull(new BatchValidator().checkProduced(view, bytes.remaining(), logAppendTime, 12345));
         MutableRecordBatch batch =
                 MemoryRecords.readableRecords(bytes).batches().iterator().next();
         batch.ensureValid();

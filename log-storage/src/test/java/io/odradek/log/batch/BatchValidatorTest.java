@@ -100,7 +100,7 @@ final class BatchValidatorTest {
     }
 
     @Test
-    void thoseWhoseTimeIsRefusedAreNamedUpToAThousand() {
+    void upToAThousandRecordsWithInvalidTimestampsAreReported() {
         BatchRules strict = new BatchRules(1 << 20, TimestampType.CREATE_TIME, 990, 50, false);
         BatchBuilder batch = new BatchBuilder().add(9, null, value("old")).add(10, null, null);
         assertEquals(List.of(0), present(check(batch.build(), strict)).records());
@@ -121,7 +121,7 @@ final class BatchValidatorTest {
 
     /** Replay one: {@code ./test log-storage BatchValidatorTest -Dodradek.seed=SEED}. */
     @Test
-    void damagedBytesAreRefusedAndNeverThrow() {
+    void corruptBytesAreRejectedWithoutThrowing() {
         Long one = Long.getLong("odradek.seed");
         long seed = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         System.out.println("damaged batches from -Dodradek.seed=" + seed);
@@ -143,38 +143,38 @@ final class BatchValidatorTest {
                     new RecordIterator(new RecordBatchView().wrap(batch, 0), 1000).forEachRemaining(_ -> {});
                 }
             }
-            ByteBuffer cut = good();
-            cut.limit(random.nextInt(cut.limit()));
-            assertNotNull(check(cut, RULES), "seed " + seed);
+            ByteBuffer truncated = good();
+            truncated.limit(random.nextInt(truncated.limit()));
+            assertNotNull(check(truncated, RULES), "seed " + seed);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void unpackingStopsAtItsBound(Compression codec) {
+    void decompressionStopsAtItsLimit(Compression codec) {
         byte[] zeros = new byte[1 << 20];
-        Bytes packed = new Bytes(64, 4 << 20);
-        Codecs.pack(codec, ByteBuffer.wrap(zeros), packed);
+        BoundedByteArray compressed = new BoundedByteArray(64, 4 << 20);
+        Codecs.compress(codec, ByteBuffer.wrap(zeros), compressed);
         if (codec != Compression.NONE) {
-            assertThrows(MalformedRecordException.class, () -> Codecs.unpack(codec, packed.view(), zeros.length - 1));
+            assertThrows(MalformedRecordException.class, () -> Codecs.decompress(codec, compressed.view(), zeros.length - 1));
         }
-        assertEquals(ByteBuffer.wrap(zeros), Codecs.unpack(codec, packed.view(), zeros.length));
+        assertEquals(ByteBuffer.wrap(zeros), Codecs.decompress(codec, compressed.view(), zeros.length));
     }
 
     @ParameterizedTest
     @EnumSource(value = Compression.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    void damagedCompressedBytesAreReportedAsSuch(Compression codec) {
-        byte[] plain = new byte[5000];
-        new java.util.Random(3).nextBytes(plain);
-        Arrays.fill(plain, 1000, 3000, (byte) 7);
-        Bytes packed = new Bytes(64, 1 << 20);
-        Codecs.pack(codec, ByteBuffer.wrap(plain), packed);
+    void corruptCompressedDataIsReportedAsMalformed(Compression codec) {
+        byte[] uncompressed = new byte[5000];
+        new java.util.Random(3).nextBytes(uncompressed);
+        Arrays.fill(uncompressed, 1000, 3000, (byte) 7);
+        BoundedByteArray compressed = new BoundedByteArray(64, 1 << 20);
+        Codecs.compress(codec, ByteBuffer.wrap(uncompressed), compressed);
         SplittableRandom random = new SplittableRandom(4);
         for (int i = 0; i < 500; i++) {
-            byte[] damaged = Arrays.copyOf(packed.view().array(), packed.size());
-            damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
+            byte[] corrupt = Arrays.copyOf(compressed.view().array(), compressed.size());
+            corrupt[random.nextInt(corrupt.length)] ^= (byte) (1 << random.nextInt(8));
             try {
-                ByteBuffer out = Codecs.unpack(codec, ByteBuffer.wrap(damaged), 1 << 16);
+                ByteBuffer out = Codecs.decompress(codec, ByteBuffer.wrap(corrupt), 1 << 16);
                 assertTrue(out.remaining() <= 1 << 16);
             } catch (MalformedRecordException e) {
                 assertTrue(String.valueOf(e.getMessage()).length() > 10);

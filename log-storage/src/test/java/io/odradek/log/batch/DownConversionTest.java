@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.log.batch.OldMessages.Plain;
+import io.odradek.log.batch.LegacyMessageSets.TestRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +17,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What we hold, as messages of formats 0 and 1 that Apache reads. */
 final class DownConversionTest {
 
-    private static final int UNPACKED = DownConversion.UNPACKED_BYTES_MAX;
+    private static final int MAX_DECOMPRESSED = DownConversion.UNPACKED_BYTES_MAX;
 
     private final long seed = Long.getLong("odradek.seed", Long.getLong("odradek.firstSeed", 1));
     private final SplittableRandom random = new SplittableRandom(seed);
 
-    private static ByteBuffer batch(Compression codec, List<Plain> records) {
+    private static ByteBuffer batch(Compression codec, List<TestRecord> records) {
         BatchBuilder builder = new BatchBuilder()
                 .baseOffset(records.getFirst().offset())
                 .leaderEpoch(3)
                 .compression(codec);
-        for (Plain r : records) {
+        for (TestRecord r : records) {
             builder.addAt(
                     (int) (r.offset() - records.getFirst().offset()),
                     r.timestamp(),
@@ -38,7 +38,7 @@ final class DownConversionTest {
         return builder.build();
     }
 
-    private static List<Plain> seen(List<Plain> records, long from, byte magic) {
+    private static List<TestRecord> expectedMessages(List<TestRecord> records, long from, byte magic) {
         return records.stream()
                 .filter(r -> r.offset() >= from)
                 .map(r -> r.at(r.offset(), magic == 0 ? -1 : r.timestamp()))
@@ -47,14 +47,14 @@ final class DownConversionTest {
 
     @ParameterizedTest
     @ValueSource(bytes = {0, 1})
-    void everyCodecIsReadFromTheOffsetAskedFor(byte magic) {
+    void everyCodecIsReadFromTheRequestedOffset(byte magic) {
         System.out.println("DownConversionTest -Dodradek.seed=" + seed);
         for (int round = 0; round < 40; round++) {
-            List<Plain> stored = new ArrayList<>();
+            List<TestRecord> stored = new ArrayList<>();
             List<ByteBuffer> batches = new ArrayList<>();
             long next = random.nextInt(1000);
             for (Compression codec : Compression.values()) {
-                List<Plain> some = OldMessages.random(random, 1 + random.nextInt(80), next);
+                List<TestRecord> some = LegacyMessageSets.random(random, 1 + random.nextInt(80), next);
                 if (random.nextInt(3) == 0 && some.size() > 5) {
                     some.subList(1, 4).clear(); // as compaction leaves it
                 }
@@ -62,33 +62,33 @@ final class DownConversionTest {
                 stored.addAll(some);
                 next = some.getLast().offset() + 1 + random.nextInt(3);
             }
-            ByteBuffer all = OldMessages.concat(batches);
+            ByteBuffer all = LegacyMessageSets.concat(batches);
             long first = stored.getFirst().offset();
             long from = first + random.nextLong(next - first);
-            var converted = DownConversion.convert(all, from, magic, 100 << 20, UNPACKED);
+            var converted = DownConversion.convert(all, from, magic, 100 << 20, MAX_DECOMPRESSED);
             assertNull(converted.problem());
-            List<Plain> expected = seen(stored, from, magic);
-            assertEquals(expected, OldMessages.readByApache(converted.messages()), "seed " + seed);
-            assertEquals(expected, OldMessages.readByUs(converted.messages()), "seed " + seed);
+            List<TestRecord> expected = expectedMessages(stored, from, magic);
+            assertEquals(expected, LegacyMessageSets.readByApache(converted.messages()), "seed " + seed);
+            assertEquals(expected, LegacyMessageSets.readByUs(converted.messages()), "seed " + seed);
         }
     }
 
     @Test
-    void aClientReadsAnythingPieceByPiece() {
+    void aClientCanReadEverythingInSmallFetches() {
         for (Compression codec : Compression.values()) {
-            List<Plain> stored = OldMessages.random(random, 300, 50);
-            ByteBuffer all = OldMessages.concat(
+            List<TestRecord> stored = LegacyMessageSets.random(random, 300, 50);
+            ByteBuffer all = LegacyMessageSets.concat(
                     List.of(batch(codec, stored.subList(0, 200)), batch(codec, stored.subList(200, 300))));
-            List<Plain> read = new ArrayList<>();
+            List<TestRecord> read = new ArrayList<>();
             long from = 50;
             while (from < 350) {
                 int max = 1 + random.nextInt(2000);
-                var converted = DownConversion.convert(all, from, (byte) 1, max, UNPACKED);
-                List<Plain> piece = OldMessages.readByApache(converted.messages());
-                assertTrue(!piece.isEmpty(), "at least one, however small the room");
-                assertTrue(piece.size() == 1 || converted.messages().remaining() <= max);
-                read.addAll(piece);
-                from = piece.getLast().offset() + 1;
+                var converted = DownConversion.convert(all, from, (byte) 1, max, MAX_DECOMPRESSED);
+                List<TestRecord> chunk = LegacyMessageSets.readByApache(converted.messages());
+                assertTrue(!chunk.isEmpty(), "at least one, however small the room");
+                assertTrue(chunk.size() == 1 || converted.messages().remaining() <= max);
+                read.addAll(chunk);
+                from = chunk.getLast().offset() + 1;
             }
             assertEquals(stored, read, "seed " + seed);
         }
@@ -98,21 +98,21 @@ final class DownConversionTest {
     void markersAreLeftOut() {
         ByteBuffer marker = new TransactionMarker(true, 1).batch(7, (short) 0, 5);
         new RecordBatchView().wrap(marker, 0).setBaseOffset(1);
-        List<Plain> first = List.of(new Plain(0, 1, "k", "v"));
-        List<Plain> last = List.of(new Plain(2, 1, "k", "w"));
+        List<TestRecord> first = List.of(new TestRecord(0, 1, "k", "v"));
+        List<TestRecord> last = List.of(new TestRecord(2, 1, "k", "w"));
         ByteBuffer all =
-                OldMessages.concat(List.of(batch(Compression.NONE, first), marker, batch(Compression.GZIP, last)));
-        var converted = DownConversion.convert(all, 0, (byte) 1, 1 << 20, UNPACKED);
-        assertEquals(List.of(first.getFirst(), last.getFirst()), OldMessages.readByApache(converted.messages()));
+                LegacyMessageSets.concat(List.of(batch(Compression.NONE, first), marker, batch(Compression.GZIP, last)));
+        var converted = DownConversion.convert(all, 0, (byte) 1, 1 << 20, MAX_DECOMPRESSED);
+        assertEquals(List.of(first.getFirst(), last.getFirst()), LegacyMessageSets.readByApache(converted.messages()));
     }
 
     @Test
-    void timesThatTheBrokerSetAreMarkedSo() {
+    void logAppendTimeIsPreserved() {
         ByteBuffer batch = new BatchBuilder()
                 .appendTime(4242)
                 .add(1, null, ByteBuffer.wrap(new byte[] {1}))
                 .build();
-        var converted = DownConversion.convert(batch, 0, (byte) 1, 1 << 20, UNPACKED);
+        var converted = DownConversion.convert(batch, 0, (byte) 1, 1 << 20, MAX_DECOMPRESSED);
         var read = org.apache.kafka.common.record.internal.MemoryRecords.readableRecords(converted.messages())
                 .batches()
                 .iterator()
@@ -122,27 +122,27 @@ final class DownConversionTest {
     }
 
     @Test
-    void damageIsToldAfterWhatIsStillWhole() {
-        List<Plain> stored = OldMessages.random(random, 20, 0);
-        ByteBuffer whole = batch(Compression.GZIP, stored.subList(0, 10));
+    void corruptionIsReportedAfterTheIntactMessages() {
+        List<TestRecord> stored = LegacyMessageSets.random(random, 20, 0);
+        ByteBuffer intact = batch(Compression.GZIP, stored.subList(0, 10));
         ByteBuffer broken = batch(Compression.GZIP, stored.subList(10, 20));
         broken.put(broken.limit() - 1, (byte) ~broken.get(broken.limit() - 1));
-        ByteBuffer all = OldMessages.concat(List.of(whole, broken));
-        var converted = DownConversion.convert(all, 0, (byte) 1, 1 << 20, UNPACKED);
-        assertEquals(stored.subList(0, 10), OldMessages.readByApache(converted.messages()));
+        ByteBuffer all = LegacyMessageSets.concat(List.of(intact, broken));
+        var converted = DownConversion.convert(all, 0, (byte) 1, 1 << 20, MAX_DECOMPRESSED);
+        assertEquals(stored.subList(0, 10), LegacyMessageSets.readByApache(converted.messages()));
         assertNotNull(converted.problem());
-        var nothing = DownConversion.convert(all, 10, (byte) 1, 1 << 20, UNPACKED);
+        var nothing = DownConversion.convert(all, 10, (byte) 1, 1 << 20, MAX_DECOMPRESSED);
         assertEquals(0, nothing.messages().remaining());
         assertNotNull(nothing.problem());
     }
 
     @Test
-    void noByteMakesItThrow() {
-        List<Plain> stored = OldMessages.random(random, 6, 0);
+    void noCorruptByteCausesAnException() {
+        List<TestRecord> stored = LegacyMessageSets.random(random, 6, 0);
         for (Compression codec : Compression.values()) {
             ByteBuffer good = batch(codec, stored);
             for (int i = 0; i < good.limit(); i++) {
-                ByteBuffer bad = OldMessages.copy(good);
+                ByteBuffer bad = LegacyMessageSets.copy(good);
                 bad.put(i, (byte) random.nextInt(256));
                 RecordBatchView view = new RecordBatchView().wrap(bad, 0);
                 if (i > BatchFormat.CRC + 3 && view.sizeInBytes() == bad.limit()) {
@@ -150,8 +150,8 @@ final class DownConversionTest {
                 }
                 var converted = DownConversion.convert(bad, 0, (byte) 0, 1 << 20, 1 << 20);
                 assertTrue(converted.messages().remaining() <= 1 << 21, "seed " + seed);
-                ByteBuffer cut = good.slice(0, i);
-                DownConversion.convert(cut, 0, (byte) 1, 1 << 20, 1 << 20);
+                ByteBuffer truncated = good.slice(0, i);
+                DownConversion.convert(truncated, 0, (byte) 1, 1 << 20, 1 << 20);
             }
         }
     }

@@ -3,7 +3,7 @@ package io.odradek.log.batch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.odradek.log.batch.OldMessages.Plain;
+import io.odradek.log.batch.LegacyMessageSets.TestRecord;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -38,15 +38,15 @@ final class MalformedMessageSetTest {
         return outcome;
     }
 
-    private static ByteBuffer good(byte magic, Compression codec, List<Plain> records) {
-        return OldMessages.set(magic, codec, OldMessages.type(magic), records);
+    private static ByteBuffer good(byte magic, Compression codec, List<TestRecord> records) {
+        return LegacyMessageSets.set(magic, codec, LegacyMessageSets.type(magic), records);
     }
 
     @Test
-    void aSetThatIsCutAnywhereIsRefused() {
-        List<Plain> sent = OldMessages.random(random, 8, 0);
+    void aTruncatedSetIsRejected() {
+        List<TestRecord> sent = LegacyMessageSets.random(random, 8, 0);
         for (byte magic = 0; magic <= 1; magic++) {
-            for (Compression codec : OldMessages.CODECS) {
+            for (Compression codec : LegacyMessageSets.CODECS) {
                 ByteBuffer good = good(magic, codec, sent);
                 int whole = codec == Compression.NONE ? 12 + good.getInt(8) : good.limit();
                 for (int i = 1; i < whole; i++) {
@@ -58,14 +58,14 @@ final class MalformedMessageSetTest {
     }
 
     @Test
-    void aSetThatIsChangedAnywhereIsRefusedUnlessItsChecksumFits() {
+    void aModifiedSetIsRejectedUnlessItsChecksumMatches() {
         System.out.println("MalformedMessageSetTest -Dodradek.seed=" + seed);
-        List<Plain> sent = OldMessages.random(random, 8, 0);
+        List<TestRecord> sent = LegacyMessageSets.random(random, 8, 0);
         for (byte magic = 0; magic <= 1; magic++) {
-            for (Compression codec : OldMessages.CODECS) {
+            for (Compression codec : LegacyMessageSets.CODECS) {
                 ByteBuffer good = good(magic, codec, sent);
                 for (int i = 0; i < good.limit(); i++) {
-                    ByteBuffer bad = OldMessages.copy(good);
+                    ByteBuffer bad = LegacyMessageSets.copy(good);
                     bad.put(i, (byte) (bad.get(i) ^ (1 + random.nextInt(255))));
                     UpConversion.Outcome outcome = convert(bad);
                     boolean offsetOnly = codec != Compression.NONE && i < 8;
@@ -73,13 +73,13 @@ final class MalformedMessageSetTest {
                             offsetOnly || codec == Compression.NONE || outcome instanceof UpConversion.Outcome.Refused,
                             "changed at " + i + ", seed " + seed);
                     // With a checksum that fits, the lie has to be found further in.
-                    OldMessages.repairChecksum(bad);
+                    LegacyMessageSets.repairChecksum(bad);
                     convert(bad);
                     for (int more = 0; more < 3; more++) {
                         int at = 17 + random.nextInt(Math.max(1, bad.limit() - 17));
                         bad.put(at, (byte) random.nextInt(256));
                     }
-                    OldMessages.repairChecksum(bad);
+                    LegacyMessageSets.repairChecksum(bad);
                     convert(bad);
                 }
             }
@@ -87,23 +87,23 @@ final class MalformedMessageSetTest {
     }
 
     @Test
-    void randomBytesInsideAMessageNeverUnpackToMoreThanTheyJustify() {
+    void randomCompressedPayloadsUseBoundedMemory() {
         for (int round = 0; round < 3000; round++) {
             byte[] noise = new byte[random.nextInt(200)];
             random.nextBytes(noise);
             CompressionType codec = CompressionType.forId(1 + random.nextInt(3));
-            convert(OldMessages.wrapper((byte) random.nextInt(2), codec, 0, noise));
+            convert(LegacyMessageSets.wrapper((byte) random.nextInt(2), codec, 0, noise));
         }
     }
 
     @Test
-    void lengthsThatLieAllocateNothing() throws IOException {
+    void falseLengthsDoNotCauseLargeAllocations() throws IOException {
         // Snappy: a length of 2 GiB before two bytes; LZ4: blocks of 4 MiB, in a frame of 15 bytes.
         byte[] snappy = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07, 0, 0};
         byte[] lz4 = {0x04, 0x22, 0x4d, 0x18, 0x60, 0x70, 0x73, 4, 0, 0, 0, 1, 2, 3, 4};
         for (byte magic = 0; magic <= 1; magic++) {
-            ByteBuffer one = OldMessages.wrapper(magic, CompressionType.SNAPPY, 0, snappy);
-            ByteBuffer two = OldMessages.wrapper(magic, CompressionType.LZ4, 0, lz4);
+            ByteBuffer one = LegacyMessageSets.wrapper(magic, CompressionType.SNAPPY, 0, snappy);
+            ByteBuffer two = LegacyMessageSets.wrapper(magic, CompressionType.LZ4, 0, lz4);
             for (ByteBuffer set : List.of(one, two)) {
                 long before = THREADS.getCurrentThreadAllocatedBytes();
                 assertTrue(UpConversion.convert(set, RULES, 1 << 30) instanceof UpConversion.Outcome.Refused);

@@ -16,16 +16,16 @@ final class MissingCodecTest {
 
     /** Another process, for in this one they are loaded. Nobody can unpack anything into /proc. */
     @Test
-    void codecsWithoutTheirLibraryAreRefusedAndOthersGoOn() throws Exception {
+    void codecsWithoutTheirLibraryAreRejectedAndOthersWork() throws Exception {
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElse("java"),
                         "-XX:TieredStopAtLevel=1",
                         "-Djava.io.tmpdir=/proc",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Packing.class.getName())
+                        CodecProbe.class.getName())
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(process.waitFor(30, TimeUnit.SECONDS));
         assertEquals(
                 List.of(
@@ -39,20 +39,20 @@ final class MissingCodecTest {
                         "SNAPPY UNUSABLE_CODEC",
                         "LZ4 works",
                         "ZSTD UNUSABLE_CODEC"),
-                said.lines().toList());
+                output.lines().toList());
     }
 
     /** What the other process does. */
-    static final class Packing {
-        private Packing() {}
+    static final class CodecProbe {
+        private CodecProbe() {}
 
         public static void main(String[] arguments) {
             for (int round = 0; round < 2; round++) {
                 for (Compression codec : Compression.values()) {
                     try {
-                        Bytes out = new Bytes(256, 1 << 20);
-                        Codecs.pack(codec, ByteBuffer.wrap(new byte[100]), out);
-                        int bytes = Codecs.unpack(codec, out.view(), 1 << 20).remaining();
+                        BoundedByteArray out = new BoundedByteArray(256, 1 << 20);
+                        Codecs.compress(codec, ByteBuffer.wrap(new byte[100]), out);
+                        int bytes = Codecs.decompress(codec, out.view(), 1 << 20).remaining();
                         System.out.println(codec + (bytes == 100 ? " works" : " fails"));
                     } catch (MalformedRecordException e) {
                         System.out.println(codec + " " + e.reason());

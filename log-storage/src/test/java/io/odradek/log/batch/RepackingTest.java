@@ -51,12 +51,12 @@ final class RepackingTest {
         return records;
     }
 
-    private static ByteBuffer packed(ByteBuffer sent, BatchRules rules, Packing packing) {
+    private static ByteBuffer recompressed(ByteBuffer sent, BatchRules rules, Packing packing) {
         return assertInstanceOf(Repacking.Outcome.Packed.class, Repacking.of(sent, rules, packing, 1000))
                 .batches();
     }
 
-    private static BatchProblem refused(ByteBuffer sent, BatchRules rules, Packing packing) {
+    private static BatchProblem rejected(ByteBuffer sent, BatchRules rules, Packing packing) {
         return assertInstanceOf(Repacking.Outcome.Refused.class, Repacking.of(sent, rules, packing, 1000))
                 .problem();
     }
@@ -64,8 +64,8 @@ final class RepackingTest {
     @Test
     void aRecompressedBatchIsStillValidIfTheTopicSwitchesToCreateTime() {
         var appendTime = new BatchRules(1 << 20, TimestampType.LOG_APPEND_TIME, Long.MAX_VALUE, 1000, false);
-        for (Compression wanted : List.of(Compression.NONE, Compression.LZ4)) {
-            ByteBuffer stored = packed(batch(Compression.GZIP), appendTime, new Packing(wanted));
+        for (Compression target : List.of(Compression.NONE, Compression.LZ4)) {
+            ByteBuffer stored = recompressed(batch(Compression.GZIP), appendTime, new Packing(target));
             RecordBatchView view = new RecordBatchView().wrap(stored, 0);
             assertNull(new BatchValidator().checkProduced(view, view.sizeInBytes(), RULES, 1000));
             assertEquals(30, view.maxTimestamp());
@@ -74,14 +74,14 @@ final class RepackingTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyCodecBecomesEveryOtherAndTheRecordsStay(Compression sent) {
+    void everyCodecConvertsToEveryOtherAndPreservesRecords(Compression sent) {
         ByteBuffer original = batch(sent);
-        for (Compression wanted : Compression.values()) {
-            Packing packing = new Packing(wanted);
-            assertEquals(sent != wanted, Repacking.isNeeded(original, RULES, packing));
-            ByteBuffer stored = packed(original, RULES, packing);
+        for (Compression target : Compression.values()) {
+            Packing packing = new Packing(target);
+            assertEquals(sent != target, Repacking.isNeeded(original, RULES, packing));
+            ByteBuffer stored = recompressed(original, RULES, packing);
             RecordBatchView view = new RecordBatchView().wrap(stored, 0);
-            assertEquals(wanted, view.compression());
+            assertEquals(target, view.compression());
             assertEquals(List.of(7L, 3L, 40L), producer(view));
             assertEquals(30, view.maxTimestamp());
             assertEquals(records(original), records(stored));
@@ -95,7 +95,7 @@ final class RepackingTest {
     }
 
     @Test
-    void aLevelDecidesHowSmallABatchGets() {
+    void theCompressionLevelAffectsTheBatchSize() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 4000; i++) {
             text.append(i * 7919 % 1000).append(' ');
@@ -103,22 +103,22 @@ final class RepackingTest {
         ByteBuffer sent =
                 new BatchBuilder().add(1, null, bytes(text.toString())).build();
         for (Compression codec : List.of(Compression.GZIP, Compression.LZ4, Compression.ZSTD)) {
-            int quick = packed(sent, RULES, new Packing(codec, 1, 1 << 20)).limit();
-            int small = packed(sent, RULES, new Packing(codec, 1000, 1 << 20)).limit();
+            int quick = recompressed(sent, RULES, new Packing(codec, 1, 1 << 20)).limit();
+            int small = recompressed(sent, RULES, new Packing(codec, 1000, 1 << 20)).limit();
             assertTrue(small <= quick, codec + ": " + small + " and " + quick);
             assertTrue(small < sent.limit() / 2, codec + ": " + small + " of " + sent.limit());
         }
     }
 
     @Test
-    void batchesThatAreRightAlreadyAreLeftAsTheyAre() {
+    void batchesInTheTargetCodecAreUnchanged() {
         ByteBuffer right = batch(Compression.ZSTD);
         ByteBuffer wrong = batch(Compression.GZIP);
         ByteBuffer both = ByteBuffer.allocate(right.limit() + wrong.limit())
                 .put(right.duplicate())
                 .put(wrong.duplicate())
                 .flip();
-        ByteBuffer stored = packed(both, RULES, new Packing(Compression.ZSTD));
+        ByteBuffer stored = recompressed(both, RULES, new Packing(Compression.ZSTD));
         assertEquals(right, stored.slice(0, right.limit()));
         assertEquals(
                 Compression.ZSTD,
@@ -129,14 +129,14 @@ final class RepackingTest {
     void aCompactedTopicSeesAMissingKeyInsideACompressedBatch() {
         ByteBuffer sent = batch(Compression.LZ4);
         assertTrue(Repacking.isNeeded(sent, KEYED, Packing.AS_SENT));
-        BatchProblem problem = refused(sent, KEYED, Packing.AS_SENT);
+        BatchProblem problem = rejected(sent, KEYED, Packing.AS_SENT);
         assertEquals(RejectReason.INVALID_RECORD, problem.reason());
         assertEquals(List.of(1), problem.records());
         ByteBuffer keyed = new BatchBuilder()
                 .compression(Compression.LZ4)
                 .add(1, bytes("k"), bytes("v"))
                 .build();
-        assertEquals(keyed, packed(keyed, KEYED, Packing.AS_SENT));
+        assertEquals(keyed, recompressed(keyed, KEYED, Packing.AS_SENT));
     }
 
     /** As older versions of Sarama send it. */
@@ -146,7 +146,7 @@ final class RepackingTest {
         ByteBuffer complete = batch(Compression.GZIP);
         new RecordBatchView().wrap(sent, 0).setMaxTimestamp(TimestampType.CREATE_TIME, BatchFormat.NO_TIMESTAMP);
         assertTrue(Repacking.isNeeded(sent, RULES, Packing.AS_SENT));
-        assertEquals(complete, packed(sent, RULES, Packing.AS_SENT));
+        assertEquals(complete, recompressed(sent, RULES, Packing.AS_SENT));
         assertEquals(-1, new RecordBatchView().wrap(sent, 0).maxTimestamp(), "not in place");
         assertFalse(Repacking.isNeeded(complete, RULES, Packing.AS_SENT));
         BatchRules appendTime = new BatchRules(1 << 20, TimestampType.LOG_APPEND_TIME, 1000, 1000, false);
@@ -154,42 +154,42 @@ final class RepackingTest {
     }
 
     @Test
-    void aBombIsRefusedBeforeItIsUnpacked() {
+    void aCompressionBombIsRejectedEarly() {
         ByteBuffer bomb = new BatchBuilder()
                 .compression(Compression.GZIP)
                 .add(1, null, ByteBuffer.allocate(1 << 20))
                 .build();
-        BatchProblem problem = refused(bomb, RULES, new Packing(Compression.ZSTD, 3, 1 << 16));
+        BatchProblem problem = rejected(bomb, RULES, new Packing(Compression.ZSTD, 3, 1 << 16));
         assertEquals(RejectReason.TOO_LARGE, problem.reason());
     }
 
     @Test
-    void whatDoesNotUnpackOrLiesIsRefused() {
+    void corruptOrInconsistentBatchesAreRejected() {
         ByteBuffer torn = batch(Compression.ZSTD);
         torn.put(torn.limit() - 5, (byte) ~torn.get(torn.limit() - 5));
         assertEquals(
                 RejectReason.CORRUPT,
-                refused(torn, RULES, new Packing(Compression.LZ4)).reason(),
+                rejected(torn, RULES, new Packing(Compression.LZ4)).reason(),
                 "the checksum says so");
         torn.putInt(BatchFormat.CRC, new RecordBatchView().wrap(torn, 0).computeCrc());
-        refused(torn, RULES, new Packing(Compression.LZ4));
-        ByteBuffer lying = batch(Compression.GZIP);
-        lying.putInt(BatchFormat.RECORD_COUNT, 2);
-        lying.putInt(BatchFormat.LAST_OFFSET_DELTA, 1);
-        lying.putInt(BatchFormat.CRC, new RecordBatchView().wrap(lying, 0).computeCrc());
+        rejected(torn, RULES, new Packing(Compression.LZ4));
+        ByteBuffer inconsistent = batch(Compression.GZIP);
+        inconsistent.putInt(BatchFormat.RECORD_COUNT, 2);
+        inconsistent.putInt(BatchFormat.LAST_OFFSET_DELTA, 1);
+        inconsistent.putInt(BatchFormat.CRC, new RecordBatchView().wrap(inconsistent, 0).computeCrc());
         assertEquals(
                 RejectReason.INVALID_RECORD,
-                refused(lying, RULES, new Packing(Compression.NONE)).reason());
+                rejected(inconsistent, RULES, new Packing(Compression.NONE)).reason());
     }
 
     @Test
-    void timesInsideAreHeldToTheTopicsLimits() {
+    void innerTimestampsAreCheckedAgainstTheTopicsLimits() {
         ByteBuffer early = new BatchBuilder()
                 .compression(Compression.SNAPPY)
                 .add(5000, bytes("k"), bytes("from the future"))
                 .build();
         assertEquals(
                 RejectReason.INVALID_TIMESTAMP,
-                refused(early, KEYED, Packing.AS_SENT).reason());
+                rejected(early, KEYED, Packing.AS_SENT).reason());
     }
 }

@@ -41,7 +41,7 @@ final class CleanPlanTest {
     }
 
     @Test
-    void itLeavesYoungSegmentsAloneAndSaysWhenTheyAreOldEnough() {
+    void itSkipsYoungSegmentsAndReportsWhenTheyAreOldEnough() {
         CleanRules young = rules(0.5, 1500, Long.MAX_VALUE);
         assertEquals(new Clean(0, 10, 1), decide(0, 30, young, 3000));
         assertEquals(new NotYet(3500), decide(10, 30, young, 3000));
@@ -49,14 +49,14 @@ final class CleanPlanTest {
     }
 
     @Test
-    void whatIsOverdueIsCompactedHoweverLittleItIs() {
-        CleanRules patient = rules(1, 0, 4000);
-        assertEquals(new NotYet(6501), decide(20, 30, patient, 6500));
-        assertEquals(new Clean(20, 30, 1 + 1.0 / 3), decide(20, 30, patient, 6501));
+    void overdueRecordsAreCompactedRegardlessOfTheRatio() {
+        CleanRules maxLagOnly = rules(1, 0, 4000);
+        assertEquals(new NotYet(6501), decide(20, 30, maxLagOnly, 6500));
+        assertEquals(new Clean(20, 30, 1 + 1.0 / 3), decide(20, 30, maxLagOnly, 6501));
     }
 
     @Test
-    void smallSegmentsAreGatheredAsFarAsTheyFit() {
+    void smallSegmentsAreMergedAsLongAsTheyFit() {
         CleanPlan.Group group = new CleanPlan.Group(rules(0, 0, 1));
         assertTrue(group.add(LOG.get(0)));
         assertTrue(group.add(LOG.get(1)));

@@ -37,7 +37,7 @@ final class OffsetMapTest {
     }
 
     @Test
-    void itTakesNoMoreMemoryThanItMayAndSaysWhenItIsFull() {
+    void itStaysWithinItsMemoryAndReportsWhenItIsFull() {
         OffsetMap map = new OffsetMap(100 * OffsetMap.ENTRY_BYTES, 0.5, 1_000_000);
         for (long key = 0; key < 50; key++) {
             assertTrue(map.put(key(key), key));

@@ -52,65 +52,65 @@ class ApacheDirectoryTest {
         put(name + "/partition.metadata", "version: 0\ntopic_id: " + KafkaUuid.print(ID));
     }
 
-    private void isRefused(String whose) throws IOException {
+    private void assertRejected(String owner) throws IOException {
         String refusal = ApacheDirectory.refusal(disk, directory).orElse("it is taken");
         assertTrue(refusal.contains("The directory " + directory + " holds the data of"), refusal);
-        assertTrue(refusal.contains(whose), refusal);
+        assertTrue(refusal.contains(owner), refusal);
         assertTrue(refusal.contains("nothing in it was touched"), refusal);
         assertTrue(refusal.contains("connect-mirror-maker.sh"), refusal);
     }
 
-    private void isTaken() throws IOException {
+    private void assertAccepted() throws IOException {
         assertEquals(Optional.empty(), ApacheDirectory.refusal(disk, directory));
     }
 
     @Test
-    void theMetadataLogOfApacheKafkaIsTold() throws IOException {
+    void apacheKafkasMetadataLogIsDetected() throws IOException {
         put("meta.properties", FORMATTED);
         put("__cluster_metadata-0/00000000000000000000-0000000000.checkpoint", "x");
-        isTaken();
+        assertAccepted();
         apachePartition("__cluster_metadata-0");
-        isRefused("Apache Kafka");
+        assertRejected("Apache Kafka");
     }
 
     @Test
-    void aDiskThatOnlyHasPartitionsIsToldEvenWithoutItsMetaProperties() throws IOException {
+    void aDirectoryWithOnlyPartitionsIsDetectedEvenWithoutMetaProperties() throws IOException {
         apachePartition("orders-3");
-        isRefused("Apache Kafka");
+        assertRejected("Apache Kafka");
         put("meta.properties", FORMATTED);
-        isRefused("Apache Kafka");
+        assertRejected("Apache Kafka");
     }
 
     @Test
-    void aBrokerOfZooKeepersTimeIsToldByItsVersion() throws IOException {
+    void aZooKeeperEraBrokerIsDetectedByItsVersion() throws IOException {
         put("meta.properties", "#\n#Sat Nov 21 09:05:48 UTC 2020\nbroker.id=0\nversion=0\n");
-        isRefused("ZooKeeper era");
+        assertRejected("ZooKeeper era");
     }
 
     @Test
-    void recordsWithoutAnyMetadataAreOfZooKeepersTime() throws IOException {
+    void recordsWithoutAnyMetadataAreFromTheZooKeeperEra() throws IOException {
         put("orders-0/00000000000000000000.log", "");
-        isTaken();
+        assertAccepted();
         put("orders-0/00000000000000000000.log", "records");
-        isRefused("Apache Kafka");
+        assertRejected("Apache Kafka");
     }
 
     @Test
-    void oneFolderOfOursOutweighsWhatApacheKafkaLeft() throws IOException {
+    void oneOdradekPartitionOverridesApacheKafkasLeftovers() throws IOException {
         put("meta.properties", FORMATTED);
         apachePartition("__cluster_metadata-0");
         apachePartition("orders-0");
         put("payments-0/partition.metadata", "version: 0\ntopic_id: " + KafkaUuid.print(ID) + "\n");
-        isTaken();
+        assertAccepted();
         Files.delete(directory.resolve("payments-0/partition.metadata"));
-        isRefused("Apache Kafka");
+        assertRejected("Apache Kafka");
         put("__cluster_metadata-0/00000000000000000001.raftlog", "");
-        isTaken();
+        assertAccepted();
     }
 
     /** Not even where a crash cut off what its very first partition wrote. */
     @Test
-    void aDirectoryOfOursIsTakenAfterACrashAtAnyOperation() throws IOException {
+    void anOdradekDirectoryIsAcceptedAfterACrashAtAnyOperation() throws IOException {
         for (long crashAt = 1; ; crashAt++) {
             SimDisk sim = new SimDisk(new Random(crashAt));
             Path data = Path.of("/data");
@@ -133,8 +133,8 @@ class ApacheDirectoryTest {
         }
     }
 
-    private static void writePartition(Disk disk, Path folder) throws IOException {
-        PartitionLog log = PartitionLog.create(disk, folder, ID, LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+    private static void writePartition(Disk disk, Path directory) throws IOException {
+        PartitionLog log = PartitionLog.create(disk, directory, ID, LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
         log.appendAsLeader(
                 new BatchBuilder().add(1, null, ByteBuffer.wrap(new byte[9])).build(), 0, 1);
         FlushTask task = log.beginCheckpoint();

@@ -38,7 +38,7 @@ class InitialVotersTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBackFromReadableLines() throws IOException {
+    void theFileRoundTripsAndIsReadable() throws IOException {
         InitialVoters voters = InitialVoters.parse(THREE);
         voters.write(disk, directory);
         assertEquals(Optional.of(voters), InitialVoters.read(disk, directory));
@@ -52,7 +52,7 @@ class InitialVotersTest {
     }
 
     @Test
-    void aWrongLineIsRefusedWithFileAndNumber() throws IOException {
+    void aMalformedLineIsRejectedWithFileAndLineNumber() throws IOException {
         Files.writeString(InitialVoters.fileIn(directory), "# comment\n1@a:9093:JEXY6aqzQY-32P5TStzaFg\n\n2@b\n");
         var e = assertThrows(IOException.class, () -> InitialVoters.read(disk, directory));
         String message = String.valueOf(e.getMessage());
@@ -80,7 +80,7 @@ class InitialVotersTest {
                 "1@a:1:JEXY6aqzQY-32P5TStzaFg,2@b:1:JEXY6aqzQY-32P5TStzaFg| directory id",
                 "1@a:1:JEXY6aqzQY-32P5TStzaFg,| another shape",
             })
-    void aListThatIsWrongIsRefusedWithTheReason(String list, String reason) {
+    void aMalformedListIsRejectedWithTheReason(String list, String reason) {
         var e = assertThrows(IllegalArgumentException.class, () -> InitialVoters.parse(list));
         String message = String.valueOf(e.getMessage());
         assertTrue(message.contains(reason), message);

@@ -15,7 +15,7 @@ class KafkaUuidTest {
 
     /** The pair is from a running Apache Kafka: the image's default cluster id and its bits. */
     @Test
-    void writtenFormIsKafkas() {
+    void theTextFormMatchesKafkas() {
         UUID id = KafkaUuid.parse("5L6g3nShT-eMCtK--X86sw");
         assertEquals(0xe4bea0de74a14fe7L, id.getMostSignificantBits());
         assertEquals(0x8c0ad2bef97f3ab3L, id.getLeastSignificantBits());
@@ -49,7 +49,7 @@ class KafkaUuidTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "5L6g3nShT-eMCtK--X86sw5", "5L6g3nShT+eMCtK/+X86sw"})
-    void whatIsNoUuidIsRefusedAndQuoted(String text) {
+    void anInvalidUuidIsRejectedAndQuoted(String text) {
         var e = assertThrows(IllegalArgumentException.class, () -> KafkaUuid.parse(text));
         assertTrue(String.valueOf(e.getMessage()).startsWith("'" + text + "' is not a Kafka uuid"));
     }

@@ -31,7 +31,7 @@ class MetaPropertiesTest {
     private final Disk disk = new NioDisk();
 
     @Test
-    void whatIsWrittenIsReadBack() throws IOException {
+    void theFileRoundTrips() throws IOException {
         SAMPLE.write(disk, directory);
         assertEquals(Optional.of(SAMPLE), MetaProperties.read(disk, directory));
         assertEquals(1, disk.list(directory).size(), "no temporary file is left");
@@ -83,7 +83,7 @@ class MetaPropertiesTest {
                 "cluster.id=c;directory.id=JEXY6aqzQY-32P5TStzaFg;node.id=-1;version=1, but is -1",
                 "version=2, knows only version=1",
             })
-    void aBrokenFileIsRefusedWithItsNameAndTheReason(String lines, String reason) throws IOException {
+    void anInvalidFileIsRejectedWithItsNameAndTheReason(String lines, String reason) throws IOException {
         put(lines.replace(';', '\n'));
         var e = assertThrows(IOException.class, () -> MetaProperties.read(disk, directory));
         String message = String.valueOf(e.getMessage());
@@ -92,14 +92,14 @@ class MetaPropertiesTest {
     }
 
     @Test
-    void aFileOfZooKeepersTimeIsRefusedWithTheWayOut() throws IOException {
+    void aZooKeeperEraFileIsRejectedWithMigrationAdvice() throws IOException {
         put("cluster.id=c\nbroker.id=1\nversion=0\n");
         var e = assertThrows(IOException.class, () -> MetaProperties.read(disk, directory));
         assertEquals(ApacheDirectory.refusal(disk, directory), Optional.ofNullable(e.getMessage()));
     }
 
     @Test
-    void aFileThatIsNoTextIsRefusedWithItsName() throws IOException {
+    void aBinaryFileIsRejectedWithItsName() throws IOException {
         Files.write(MetaProperties.fileIn(directory), new byte[] {(byte) 0xff, (byte) 0xfe});
         var e = assertThrows(IOException.class, () -> MetaProperties.read(disk, directory));
         assertTrue(String.valueOf(e.getMessage()).contains("is not a text file"));

@@ -41,12 +41,12 @@ final class ReplicaFolderTest {
                 "orders",
                 "orders-0.bak"
             })
-    void othersAreNot(String name) {
+    void otherNamesAreNotReplicas(String name) {
         assertNull(ReplicaFolder.replica(name));
     }
 
     @Test
-    void onlyWhatABrokerSetAsideIsToBeDeleted() {
+    void onlyDirectoriesRenamedByABrokerAreToBeDeleted() {
         assertTrue(ReplicaFolder.isAside("t-0." + ID + "-delete", ReplicaSwap.DELETED));
         assertTrue(ReplicaFolder.isAside("t-0." + "0a".repeat(16) + "-delete", "-delete"));
         assertTrue(ReplicaFolder.isAside("t-0." + ID + ".2-delete", ReplicaSwap.DELETED));
@@ -56,14 +56,14 @@ final class ReplicaFolderTest {
     }
 
     @Test
-    void aNameAsideIsFreeAndNotTooLong() throws IOException {
+    void aSuffixedNameIsUnusedAndNotTooLong() throws IOException {
         for (String topic : List.of("t", "t".repeat(249))) {
             Path replica = directory.resolve(topic + "-12");
             for (int i = 0; i < 3; i++) {
-                Path aside = ReplicaFolder.freeAside(disk, replica, ID, ReplicaFolder.STRAY);
-                assertFalse(Files.exists(aside));
-                Files.createDirectory(aside);
-                String name = String.valueOf(aside.getFileName());
+                Path renamed = ReplicaFolder.freeAside(disk, replica, ID, ReplicaFolder.STRAY);
+                assertFalse(Files.exists(renamed));
+                Files.createDirectory(renamed);
+                String name = String.valueOf(renamed.getFileName());
                 assertTrue(name.contains("-12." + ID), name);
                 assertTrue(ReplicaFolder.isAside(name, ReplicaFolder.STRAY), name);
             }
@@ -72,9 +72,9 @@ final class ReplicaFolderTest {
 
     /** A start used to give such a folder of somebody's a new name. */
     @Test
-    void aMoveThatWasNoneIsNotEnded() throws IOException {
-        Path holiday = Files.createDirectory(directory.resolve("photos-of-a-long-summer-by-the-sea-2026-moved"));
+    void anUnrelatedDirectoryIsNotTreatedAsAMove() throws IOException {
+        Path unrelated = Files.createDirectory(directory.resolve("photos-of-a-long-summer-by-the-sea-2026-moved"));
         ReplicaSwap.recover(disk, List.of(directory));
-        assertTrue(Files.exists(holiday));
+        assertTrue(Files.exists(unrelated));
     }
 }

@@ -55,7 +55,7 @@ final class ReplicaSwapTest {
         ReplicaSwap.settle(disk, TO, replica, ID);
     }
 
-    private boolean isWhole(Disk disk, Path directory) throws IOException {
+    private boolean isComplete(Disk disk, Path directory) throws IOException {
         Path log = directory.resolve(replica).resolve("log");
         if (!disk.exists(log)) {
             return false;
@@ -82,20 +82,20 @@ final class ReplicaSwapTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void withoutACrashTheCopyHasTheLogsPlace(String name) throws Exception {
+    void withoutACrashTheCopyReplacesTheLog(String name) throws Exception {
         replica = name;
         SimDisk disk = prepared(0);
         swap(disk);
-        assertTrue(isWhole(disk, TO));
+        assertTrue(isComplete(disk, TO));
         assertFalse(disk.exists(FROM.resolve(replica)));
         assertEquals(1, countOf(disk, ReplicaSwap.DELETED));
         ReplicaSwap.recover(disk, List.of(FROM, TO));
-        assertTrue(isWhole(disk, TO));
+        assertTrue(isComplete(disk, TO));
     }
 
     @ParameterizedTest
     @MethodSource("names")
-    void whereverTheCrashComesOneWholeLogIsLeft(String name) throws Exception {
+    void aCrashAtAnyPointLeavesOneCompleteLog(String name) throws Exception {
         replica = name;
         long first = prepared(0).operations();
         for (int run = 0; run < 1_000; run++) {
@@ -106,7 +106,7 @@ final class ReplicaSwapTest {
             crash(disk, disk.operations() + 1 + random.nextInt(16), () -> ReplicaSwap.recover(disk, List.of(FROM, TO)));
             ReplicaSwap.recover(disk, List.of(FROM, TO));
             String where = "seed " + (seed + run) + ": " + disk.files();
-            assertTrue(isWhole(disk, FROM) != isWhole(disk, TO), where);
+            assertTrue(isComplete(disk, FROM) != isComplete(disk, TO), where);
             assertEquals(0, countOf(disk, ReplicaSwap.MOVED), where);
         }
     }

@@ -77,7 +77,7 @@ abstract class DiskConformance {
     }
 
     @Test
-    void gatheringWritesAfterATruncationLandWhereTheySay() throws IOException {
+    void gatheringWritesAfterATruncationUseTheGivenPosition() throws IOException {
         try (DiskFile file = disk().open(root().resolve("f"), Disk.Mode.CREATE)) {
             file.write(new ByteBuffer[] {bytes("01234"), bytes("56789")}, 0);
             file.truncate(2);
@@ -145,7 +145,7 @@ abstract class DiskConformance {
     }
 
     @Test
-    void thereIsRoomLeft() throws IOException {
+    void usableSpaceIsPositive() throws IOException {
         assertTrue(disk().usableBytes(root()) > 0);
     }
 }

@@ -17,9 +17,9 @@ final class LinkedDiskTest {
     private final Path original;
     private final Path linked;
 
-    LinkedDiskTest(@TempDir Path folder) throws IOException {
-        original = Files.writeString(folder.resolve("original.log"), "abcdef");
-        linked = Files.createLink(folder.resolve("linked.log"), original);
+    LinkedDiskTest(@TempDir Path directory) throws IOException {
+        original = Files.writeString(directory.resolve("original.log"), "abcdef");
+        linked = Files.createLink(directory.resolve("linked.log"), original);
         disk.pin(linked, 4);
     }
 
@@ -30,7 +30,7 @@ final class LinkedDiskTest {
     }
 
     @Test
-    void allWhoHaveItOpenMoveToTheCopy() throws IOException {
+    void allOpenHandlesSwitchToTheCopy() throws IOException {
         try (DiskFile first = disk.open(linked, Disk.Mode.READ_WRITE);
                 DiskFile second = disk.open(linked, Disk.Mode.READ_WRITE)) {
             assertEquals("abcd", text(second));
@@ -45,7 +45,7 @@ final class LinkedDiskTest {
     }
 
     @Test
-    void aLateRepairDoesNotTakeThePlaceOfTheCompactedSegment() throws IOException {
+    void aLateRepairDoesNotReplaceTheCompactedSegment() throws IOException {
         try (DiskFile held = disk.open(linked, Disk.Mode.READ_WRITE)) {
             disk.rename(Files.writeString(linked.resolveSibling("cleaned"), "compacted"), linked);
             held.write(StandardCharsets.UTF_8.encode("X"), 1);

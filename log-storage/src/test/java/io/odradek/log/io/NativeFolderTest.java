@@ -30,7 +30,7 @@ final class NativeFolderTest {
     }
 
     @Test
-    void temporaryFilesAreGoodEnoughWhereTheyCanBeLoaded() throws IOException {
+    void theTemporaryDirectoryIsUsedIfLibrariesLoadFromIt() throws IOException {
         System.setProperty("java.io.tmpdir", directory.toString());
         assertEquals(Optional.of(directory), NativeFolder.choose(List.of()));
         assertNull(System.getProperty(ZSTD));
@@ -41,7 +41,7 @@ final class NativeFolderTest {
 
     /** Nobody can make files in /proc, as on a system that is read-only. */
     @Test
-    void elseTheFirstOtherFolderThatCanBeUsed() {
+    void otherwiseTheFirstUsableAlternativeIsChosen() {
         System.setProperty("java.io.tmpdir", "/proc");
         System.setProperty(ZSTD, "/opt/native");
         assertEquals(Optional.of(directory), NativeFolder.choose(List.of(Path.of("/proc/1"), directory)));

@@ -32,7 +32,7 @@ final class NioDiskTest extends DiskConformance {
     }
 
     @Test
-    void theSystemTellsWhatItsPageCacheHasAndTheFileStaysAsItIs() throws IOException {
+    void thePageCacheCheckIsAccurateAndDoesNotChangeTheFile() throws IOException {
         long hole = 64 << 20;
         try (DiskFile file = disk.open(dir.resolve("sparse"), Disk.Mode.CREATE)) {
             file.write(ByteBuffer.allocate(100), hole);
@@ -57,27 +57,27 @@ final class NioDiskTest extends DiskConformance {
 
     /** As when a file or a directory cannot be made. */
     @Test
-    void wantOfSpaceIsKnownWhateverItIsWantedFor() {
+    void aFullDiskIsRecognizedForAnyOperation() {
         Path path = Path.of("/data/t-0");
         IOException full =
-                SystemErrors.named(path, new FileSystemException("/data/t-0", null, "No space left on device"));
+                SystemErrors.classify(path, new FileSystemException("/data/t-0", null, "No space left on device"));
         assertInstanceOf(DiskFullException.class, full);
         assertTrue(String.valueOf(full.getMessage()).contains("/data/t-0 (No space"), full::toString);
         IOException other = new FileSystemException("/data/t-0", null, "Permission denied");
-        assertSame(other, SystemErrors.named(path, other));
+        assertSame(other, SystemErrors.classify(path, other));
     }
 
     @Test
-    void aProcessThatMayOpenNoMoreFilesHasNoBrokenDisk() {
+    void runningOutOfFileDescriptorsIsNotADiskFailure() {
         Path path = Path.of("/data/t-0");
-        IOException limit = SystemErrors.named(path, new FileSystemException("/data/t-0", null, "Too many open files"));
+        IOException limit = SystemErrors.classify(path, new FileSystemException("/data/t-0", null, "Too many open files"));
         assertInstanceOf(OpenFilesException.class, limit);
         assertTrue(String.valueOf(limit.getMessage()).contains("ulimit -n"), limit::toString);
         assertEquals(LogException.Category.FULL, LogException.categoryOf(limit));
     }
 
     @Test
-    void aSyncThatFailsForWantOfSpaceIsNotPassedOffAsAFullDisk() {
+    void anFsyncThatFailsWithEnospcIsNotReportedAsAFullDisk() {
         IOException failed = NioFile.syncFailed(Path.of("/data/a"), new IOException("No space left on device"));
         assertFalse(failed instanceof DiskFullException, failed::toString);
         assertTrue(String.valueOf(failed.getMessage()).contains("/data/a"), failed::toString);

@@ -57,7 +57,7 @@ public final class SimDisk implements Disk {
     private final Map<Operation, Long> counts = new EnumMap<>(Operation.class);
     private final Map<Operation, Long> failNth = new EnumMap<>(Operation.class);
     private NavigableMap<Path, Object> names = new TreeMap<>();
-    private NavigableMap<Path, Object> platterNames = new TreeMap<>();
+    private NavigableMap<Path, Object> durableNames = new TreeMap<>();
     private List<NameChange> unsynced = new ArrayList<>();
     private long operations;
     private long failAt = -1;
@@ -135,12 +135,12 @@ public final class SimDisk implements Disk {
         }
     }
 
-    /** {@code told} hears of every read that waits for the platter, on the thread that waits. */
-    public synchronized void onColdRead(Consumer<Path> told) {
-        coldReads = told;
+    /** {@code listener} hears of every read that waits for the platter, on the thread that waits. */
+    public synchronized void onColdRead(Consumer<Path> listener) {
+        coldReads = listener;
     }
 
-    void readCold(Path file) {
+    void notifyColdRead(Path file) {
         coldReads.accept(file);
     }
 
@@ -156,18 +156,18 @@ public final class SimDisk implements Disk {
     public synchronized void crash() {
         for (NameChange change : unsynced) {
             if (random.nextBoolean()) {
-                apply(platterNames, change);
+                apply(durableNames, change);
             }
         }
         unsynced = new ArrayList<>();
         TreeMap<Path, Object> reachable = new TreeMap<>();
-        for (Map.Entry<Path, Object> entry : platterNames.entrySet()) {
+        for (Map.Entry<Path, Object> entry : durableNames.entrySet()) {
             Path parent = entry.getKey().getParent();
             if (isRoot(parent) || reachable.get(parent) == DIRECTORY) {
                 reachable.put(entry.getKey(), entry.getValue());
             }
         }
-        platterNames = reachable;
+        durableNames = reachable;
         names = new TreeMap<>(reachable);
         Set<SimInode> settled = new HashSet<>();
         for (Object node : names.values()) {
@@ -206,7 +206,7 @@ public final class SimDisk implements Disk {
         copy.inodes = this.inodes;
         Map<SimInode, SimInode> copies = new HashMap<>();
         copy.names = copied(names, copies);
-        copy.platterNames = copied(platterNames, copies);
+        copy.durableNames = copied(durableNames, copies);
         for (NameChange change : unsynced) {
             copy.unsynced.add(new NameChange(change.directory, copied(change.names, copies)));
         }
@@ -250,7 +250,7 @@ public final class SimDisk implements Disk {
             }
         }
         names.keySet().removeAll(taken.keySet());
-        platterNames.keySet().removeIf(path -> path.startsWith(key));
+        durableNames.keySet().removeIf(path -> path.startsWith(key));
         unsynced.forEach(change -> change.names.keySet().removeIf(path -> path.startsWith(key)));
         return new Shelved(key, taken);
     }
@@ -259,7 +259,7 @@ public final class SimDisk implements Disk {
     public synchronized void putBack(Shelved shelved) {
         var _ = takeOut(shelved.directory);
         names.putAll(shelved.names);
-        platterNames.putAll(shelved.names);
+        durableNames.putAll(shelved.names);
     }
 
     /** Whether a crash at an operation has happened and {@link #crash} has not yet been called. */
@@ -407,7 +407,7 @@ public final class SimDisk implements Disk {
         unsynced.removeIf(change -> {
             boolean synced = change.directory.hashCode() == hash && change.directory.equals(key);
             if (synced) {
-                apply(platterNames, change);
+                apply(durableNames, change);
             }
             return synced;
         });
@@ -458,7 +458,7 @@ public final class SimDisk implements Disk {
     }
 
     /** How many of these bytes fit when {@code inode} grows to {@code newSize}. */
-    long room(SimInode inode, long newSize) {
+    long freeBytes(SimInode inode, long newSize) {
         return capacity == Long.MAX_VALUE
                 ? Long.MAX_VALUE
                 : capacity - usedBytes() - Math.max(0, newSize - inode.size());

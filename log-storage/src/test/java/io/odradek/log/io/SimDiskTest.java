@@ -110,7 +110,7 @@ final class SimDiskTest extends DiskConformance {
     }
 
     @Test
-    void aNewDirectoryKnowsNothingOfAnOlderOneOfItsName() throws IOException {
+    void aNewDirectoryInheritsNothingFromAnOlderOneOfTheSameName() throws IOException {
         for (int seed = 0; seed < 50; seed++) {
             SimDisk sim = new SimDisk(new SplittableRandom(seed));
             Path log = Path.of("/data/t-0");
@@ -159,7 +159,7 @@ final class SimDiskTest extends DiskConformance {
     }
 
     @Test
-    void aFullDiskKeepsThePartThatFitAndSaysSo() throws IOException {
+    void aFullDiskKeepsThePartThatFitAndThrows() throws IOException {
         disk.capacity(100);
         try (DiskFile file = disk.open(ROOT.resolve("f"), Disk.Mode.CREATE)) {
             file.write(filled(80, 1), 0);
@@ -188,7 +188,7 @@ final class SimDiskTest extends DiskConformance {
     }
 
     @Test
-    void aCutWhoseSyncFailedIsThereAfterTheNextOne() throws IOException {
+    void aTruncationWhoseSyncFailedIsDurableAfterTheNextOne() throws IOException {
         for (int seed = 0; seed < 50; seed++) {
             SimDisk sim = new SimDisk(new SplittableRandom(seed));
             DiskFile file = sim.open(Path.of("/f"), Disk.Mode.CREATE);
@@ -219,7 +219,7 @@ final class SimDiskTest extends DiskConformance {
     }
 
     @Test
-    void theSameSeedGivesTheSameDisaster() throws IOException {
+    void theSameSeedGivesTheSameCrash() throws IOException {
         byte[][] runs = new byte[2][];
         for (int run = 0; run < 2; run++) {
             SimDisk sim = new SimDisk(new SplittableRandom(99));
@@ -236,7 +236,7 @@ final class SimDiskTest extends DiskConformance {
     }
 
     @Test
-    void aCopyForgetsAsTheDiskWouldHaveAndIsItsOwn() throws IOException {
+    void aCopyIsIndependentAndLosesUnsyncedData() throws IOException {
         for (int seed = 0; seed < 20; seed++) {
             SimDisk sim = new SimDisk(new SplittableRandom(seed));
             DiskFile file = sim.open(Path.of("/f"), Disk.Mode.CREATE);
@@ -258,7 +258,7 @@ final class SimDiskTest extends DiskConformance {
     }
 
     @Test
-    void aDirectoryIsTakenOutAndPutBackWithAllThatIsInIt() throws IOException {
+    void aDirectoryIsUnmountedAndRemountedWithItsContents() throws IOException {
         SimDisk sim = new SimDisk(new SplittableRandom(5));
         for (String name : List.of("/a/deep", "/b")) {
             sim.createDirectories(Path.of(name));

@@ -36,8 +36,8 @@ final class SimFile implements DiskFile {
                 return dst.hasRemaining() ? -1 : 0;
             }
             int n = (int) Math.min(dst.remaining(), inode.size() - position);
-            if (inode.bring(position, n)) {
-                disk.readCold(path);
+            if (inode.loadPages(position, n)) {
+                disk.notifyColdRead(path);
             }
             dst.put(inode.bytes(), (int) position, n);
             return n;
@@ -72,9 +72,9 @@ final class SimFile implements DiskFile {
                 source.get(bytes, filled, n);
                 filled += n;
             }
-            long room = disk.room(inode, position + total);
-            if (room < 0) {
-                int fits = (int) Math.max(0, total + room);
+            long freeBytes = disk.freeBytes(inode, position + total);
+            if (freeBytes < 0) {
+                int fits = (int) Math.max(0, total + freeBytes);
                 if (fits > 0) {
                     inode.write(position, java.util.Arrays.copyOf(bytes, fits));
                 }

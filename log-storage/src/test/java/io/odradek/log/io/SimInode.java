@@ -29,19 +29,19 @@ final class SimInode {
         }
     }
 
-    private record Cut(long size) implements Change {}
+    private record Truncate(long size) implements Change {}
 
     /** Spreads them over hash tables, alike in every run; identity hashes need not. */
     private final int number;
 
-    private byte[] now = new byte[0];
+    private byte[] visible = new byte[0];
     private int size;
-    private byte[] platter = new byte[0];
-    private int platterSize;
+    private byte[] durable = new byte[0];
+    private int durableSize;
     private List<Change> unsynced = new ArrayList<>();
 
     /** Pages that the page cache lacks. */
-    private final BitSet cold = new BitSet();
+    private final BitSet uncached = new BitSet();
 
     SimInode(int number) {
         this.number = number;
@@ -60,10 +60,10 @@ final class SimInode {
     /** Another one of the same bytes; the two have nothing in common from then on. */
     SimInode copy() {
         SimInode copy = new SimInode(number);
-        copy.now = Arrays.copyOf(now, size);
+        copy.visible = Arrays.copyOf(visible, size);
         copy.size = size;
-        copy.platter = Arrays.copyOf(platter, platterSize);
-        copy.platterSize = platterSize;
+        copy.durable = Arrays.copyOf(durable, durableSize);
+        copy.durableSize = durableSize;
         // No change is ever changed.
         copy.unsynced = new ArrayList<>(unsynced);
         return copy;
@@ -74,22 +74,22 @@ final class SimInode {
     }
 
     byte[] bytes() {
-        return now;
+        return visible;
     }
 
     void dropCache() {
-        cold.set(0, Math.ceilDiv(size, PAGE));
+        uncached.set(0, Math.ceilDiv(size, PAGE));
     }
 
     boolean isCached(long position, int bytes) {
-        int next = cold.nextSetBit((int) (position / PAGE));
+        int next = uncached.nextSetBit((int) (position / PAGE));
         return position >= size || next < 0 || (long) next * PAGE >= Math.min(size, position + bytes);
     }
 
     /** Returns whether any of it was not in the page cache. */
-    boolean bring(long position, int bytes) {
+    boolean loadPages(long position, int bytes) {
         boolean cached = isCached(position, bytes);
-        cold.clear((int) (position / PAGE), (int) Math.ceilDiv(position + bytes, PAGE));
+        uncached.clear((int) (position / PAGE), (int) Math.ceilDiv(position + bytes, PAGE));
         return !cached;
     }
 
@@ -99,8 +99,8 @@ final class SimInode {
 
     void write(long position, byte[] bytes) {
         unsynced.add(new Write(position, bytes));
-        var _ = bring(position, bytes.length);
-        now = put(now, size, position, bytes, 0, bytes.length);
+        var _ = loadPages(position, bytes.length);
+        visible = put(visible, size, position, bytes, 0, bytes.length);
         size = (int) Math.max(size, position + bytes.length);
     }
 
@@ -108,16 +108,16 @@ final class SimInode {
         if (to >= size) {
             return;
         }
-        unsynced.add(new Cut(to));
-        Arrays.fill(now, (int) to, size, (byte) 0);
+        unsynced.add(new Truncate(to));
+        Arrays.fill(visible, (int) to, size, (byte) 0);
         size = (int) to;
     }
 
     void sync() {
         for (Change change : unsynced) {
             switch (change) {
-                case Write w -> putPlatter(w.position, w.bytes, 0, w.bytes.length);
-                case Cut c -> cutPlatter(c.size);
+                case Write w -> writeDurable(w.position, w.bytes, 0, w.bytes.length);
+                case Truncate c -> truncateDurable(c.size);
             }
         }
         unsynced = new ArrayList<>();
@@ -126,8 +126,8 @@ final class SimInode {
     /** All is written back and no page is kept: what readers see is what the platter holds. */
     void unmount() {
         sync();
-        now = Arrays.copyOf(platter, platterSize);
-        size = platterSize;
+        visible = Arrays.copyOf(durable, durableSize);
+        size = durableSize;
     }
 
     /**
@@ -136,27 +136,27 @@ final class SimInode {
      * next sync that works writes it.
      */
     void failSync(RandomGenerator random) {
-        settle(random);
+        persistRandomSubset(random);
         unsynced = new ArrayList<>();
-        if (platterSize > size) {
-            unsynced.add(new Cut(size));
+        if (durableSize > size) {
+            unsynced.add(new Truncate(size));
         }
     }
 
     /** The power is gone: what readers see becomes what the platter happens to hold. */
     void crash(RandomGenerator random) {
-        settle(random);
+        persistRandomSubset(random);
         unsynced = new ArrayList<>();
-        now = Arrays.copyOf(platter, platterSize);
-        size = platterSize;
+        visible = Arrays.copyOf(durable, durableSize);
+        size = durableSize;
     }
 
     void flipBit(long bit) {
         int at = (int) (bit / 8);
         byte mask = (byte) (1 << (bit % 8));
-        now[at] ^= mask;
-        if (at < platterSize) {
-            platter[at] ^= mask;
+        visible[at] ^= mask;
+        if (at < durableSize) {
+            durable[at] ^= mask;
         }
     }
 
@@ -166,29 +166,29 @@ final class SimInode {
      * precedes every later change that survives. The size may run ahead of the data (zeros) or
      * behind it.
      */
-    private void settle(RandomGenerator random) {
-        int sizeBefore = platterSize;
-        int mood = random.nextInt(4); // 0: all lost, 1: all survives, else a mixture
-        if (mood == 0) {
+    private void persistRandomSubset(RandomGenerator random) {
+        int sizeBefore = durableSize;
+        int mode = random.nextInt(4); // 0: all lost, 1: all survives, else a mixture
+        if (mode == 0) {
             return;
         }
-        if (mood == 1) {
+        if (mode == 1) {
             List<Change> all = unsynced;
             sync();
             unsynced = all;
             return;
         }
-        int lastCut = -1;
+        int lastTruncate = -1;
         for (int i = 0; i < unsynced.size(); i++) {
-            if (unsynced.get(i) instanceof Cut && random.nextInt(3) > 0) {
-                lastCut = i;
+            if (unsynced.get(i) instanceof Truncate && random.nextInt(3) > 0) {
+                lastTruncate = i;
             }
         }
         // Once a cut is on the platter every cut before it is; writes after a lost cut are lost
         // too.
         int end = unsynced.size();
-        for (int i = lastCut + 1; i < unsynced.size(); i++) {
-            if (unsynced.get(i) instanceof Cut) {
+        for (int i = lastTruncate + 1; i < unsynced.size(); i++) {
+            if (unsynced.get(i) instanceof Truncate) {
                 end = i;
                 break;
             }
@@ -197,8 +197,8 @@ final class SimInode {
         boolean grewOnly = true;
         for (int i = 0; i < end; i++) {
             switch (unsynced.get(i)) {
-                case Cut c -> {
-                    cutPlatter(c.size);
+                case Truncate c -> {
+                    truncateDurable(c.size);
                     grewOnly = false;
                 }
                 case Write w -> {
@@ -209,7 +209,7 @@ final class SimInode {
                         int index = i;
                         int survives = survivesUntil.computeIfAbsent(sector, _ -> survivors(random, index));
                         if (i < survives) {
-                            putPlatter(w.position, w.bytes, at - w.position, until - w.position);
+                            writeDurable(w.position, w.bytes, at - w.position, until - w.position);
                         }
                         at = until;
                     }
@@ -217,12 +217,12 @@ final class SimInode {
             }
         }
         if (grewOnly && size > sizeBefore) {
-            int sizeMood = random.nextInt(3);
-            if (sizeMood == 0 && platterSize < size) {
-                platter = Arrays.copyOf(platter, Math.max(platter.length, size));
-                platterSize = size;
-            } else if (sizeMood == 1 && platterSize > sizeBefore) {
-                cutPlatter(sizeBefore + random.nextInt(platterSize - sizeBefore + 1));
+            int sizeMode = random.nextInt(3);
+            if (sizeMode == 0 && durableSize < size) {
+                durable = Arrays.copyOf(durable, Math.max(durable.length, size));
+                durableSize = size;
+            } else if (sizeMode == 1 && durableSize > sizeBefore) {
+                truncateDurable(sizeBefore + random.nextInt(durableSize - sizeBefore + 1));
             }
         }
     }
@@ -236,15 +236,15 @@ final class SimInode {
         };
     }
 
-    private void putPlatter(long position, byte[] bytes, long from, long to) {
-        platter = put(platter, platterSize, position + from, bytes, (int) from, (int) (to - from));
-        platterSize = (int) Math.max(platterSize, position + to);
+    private void writeDurable(long position, byte[] bytes, long from, long to) {
+        durable = put(durable, durableSize, position + from, bytes, (int) from, (int) (to - from));
+        durableSize = (int) Math.max(durableSize, position + to);
     }
 
-    private void cutPlatter(long to) {
-        if (to < platterSize) {
-            Arrays.fill(platter, (int) to, platterSize, (byte) 0);
-            platterSize = (int) to;
+    private void truncateDurable(long to) {
+        if (to < durableSize) {
+            Arrays.fill(durable, (int) to, durableSize, (byte) 0);
+            durableSize = (int) to;
         }
     }
 

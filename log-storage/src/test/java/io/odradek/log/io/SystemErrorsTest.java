@@ -27,9 +27,9 @@ final class SystemErrorsTest {
     private Path directory;
 
     @Test
-    void theSystemNamesItsErrorsAsTheJdkDoes() throws Throwable {
-        SystemWords words = new SystemWords();
-        assertEquals("/none: " + words.of(20), failureOf(Path.of("/dev/null/none")));
+    void strerrorMatchesTheJdksMessages() throws Throwable {
+        ErrnoMessages messages = new ErrnoMessages();
+        assertEquals("/none: " + messages.of(20), failureOf(Path.of("/dev/null/none")));
     }
 
     private static String failureOf(Path path) {
@@ -42,7 +42,7 @@ final class SystemErrorsTest {
     }
 
     @Test
-    void whatIsInTheWayOfAPathIsNoFailedDisk() throws IOException {
+    void anUnusablePathIsNotADiskFailure() throws IOException {
         NioDisk disk = new NioDisk();
         Path full = Files.createDirectories(directory.resolve("full"));
         Files.createFile(full.resolve("file"));
@@ -74,7 +74,7 @@ final class SystemErrorsTest {
 
     /** Another process, for the language of one is chosen at its start. */
     @Test
-    void aGermanSystemHasNeitherABrokenDiskBecauseItIsFullNorForWantOfFiles() throws Exception {
+    void aFullDiskAndTooManyOpenFilesAreRecognizedInGerman() throws Exception {
         Path catalogue = Path.of("/usr/share/locale/de/LC_MESSAGES/libc.mo");
         Assumptions.assumeTrue(Files.exists(catalogue), "no German messages here");
         Path locales = Files.createDirectories(directory.resolve("locales"));
@@ -90,15 +90,15 @@ final class SystemErrorsTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                German.class.getName(),
+                GermanLocaleProbe.class.getName(),
                 directory.toString());
         german.environment().remove("LC_ALL");
         german.environment().put("LOCPATH", locales.toString());
         german.environment().put("LANG", "de_DE.UTF-8");
-        String said = run(german);
-        assertTrue(said.contains("FULL Auf dem Ger"), said);
-        assertTrue(said.contains("FULL Zu viele offene Dateien"), said);
-        assertTrue(said.contains("BLOCKED Der Dateiname ist zu lang"), said);
+        String output = run(german);
+        assertTrue(output.contains("FULL Auf dem Ger"), output);
+        assertTrue(output.contains("FULL Zu viele offene Dateien"), output);
+        assertTrue(output.contains("BLOCKED Der Dateiname ist zu lang"), output);
     }
 
     private static String run(ProcessBuilder command) throws Exception {
@@ -108,27 +108,27 @@ final class SystemErrorsTest {
         } catch (IOException e) {
             return e.toString();
         }
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(process.waitFor(60, TimeUnit.SECONDS), said);
-        return said;
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(process.waitFor(60, TimeUnit.SECONDS), output);
+        return output;
     }
 
     /** What the other process does. */
-    static final class German {
-        private German() {}
+    static final class GermanLocaleProbe {
+        private GermanLocaleProbe() {}
 
         public static void main(String[] arguments) {
             Path directory = Path.of(arguments[0]);
             NioDisk disk = new NioDisk();
             List<DiskFile> open = new ArrayList<>();
             // Loads its classes, which are files here, while some may still be opened.
-            tell(() -> disk.createDirectories(directory.resolve("x".repeat(256))));
-            tell(() -> {
+            printFailure(() -> disk.createDirectories(directory.resolve("x".repeat(256))));
+            printFailure(() -> {
                 while (open.size() < OPEN_FILES_MAX) {
                     open.add(disk.open(directory.resolve("file"), Disk.Mode.CREATE));
                 }
             });
-            tell(() -> {
+            printFailure(() -> {
                 for (DiskFile file : open) {
                     file.close();
                 }
@@ -138,15 +138,15 @@ final class SystemErrorsTest {
             });
         }
 
-        private static void tell(Work work) {
+        private static void printFailure(Work work) {
             try {
                 work.run();
             } catch (IOException e) {
                 Throwable cause = e.getCause();
-                String words = String.valueOf(cause == null ? null : cause.getMessage());
+                String messages = String.valueOf(cause == null ? null : cause.getMessage());
                 System.out.println(LogException.categoryOf(e)
                         + " "
-                        + words.substring(words.lastIndexOf(':') + 1).strip());
+                        + messages.substring(messages.lastIndexOf(':') + 1).strip());
             }
         }
     }

@@ -41,7 +41,7 @@ final class CompactedTransactionsTest {
     }
 
     @Test
-    void theCleanerRestsUntilTheMarkerIsFlushed() throws IOException {
+    void theCleanerWaitsUntilTheMarkerIsFlushed() throws IOException {
         var log = abortInsideAnOpenTransaction(1);
         log.replica.flush();
         log.end(1, true);

@@ -18,8 +18,8 @@ final class DelayedRecordsTest {
 
     private static void expectKeptUntil(ScriptedLog log, long timeMs) throws IOException {
         long end = log.log().logEndOffset();
-        assertEquals(0, log.log().startUnder(RETENTION, end, timeMs));
-        assertEquals(end, log.log().startUnder(RETENTION, end, timeMs + 1));
+        assertEquals(0, log.log().retentionStartOffset(RETENTION, end, timeMs));
+        assertEquals(end, log.log().retentionStartOffset(RETENTION, end, timeMs + 1));
     }
 
     @Test
@@ -34,7 +34,7 @@ final class DelayedRecordsTest {
         var log = new ScriptedLog(new DeliveryRules(Long.MAX_VALUE, Long.MAX_VALUE), 1);
         log.put("a=1");
         log.roll();
-        assertEquals(0, log.log().startUnder(RETENTION, 2, 1L << 50));
+        assertEquals(0, log.log().retentionStartOffset(RETENTION, 2, 1L << 50));
         assertFalse(log.clean(100));
     }
 
@@ -47,7 +47,7 @@ final class DelayedRecordsTest {
         expectKeptUntil(log, 19_100);
         log.replica.truncateTo(1);
         expectKeptUntil(log, 15_100);
-        assertEquals(1, log.log().startUnder(new Retention(100, 0), 1, log.nowMs), "retention.bytes does not wait");
+        assertEquals(1, log.log().retentionStartOffset(new Retention(100, 0), 1, log.nowMs), "retention.bytes does not wait");
     }
 
     @Test
@@ -57,7 +57,7 @@ final class DelayedRecordsTest {
             log.put("a=" + "x".repeat(600_000));
         }
         log.putDueAt(15_000, "b", "1");
-        assertEquals(5, log.log().startUnder(RETENTION, 5, 11_000, false));
+        assertEquals(5, log.log().retentionStartOffset(RETENTION, 5, 11_000, false));
         expectKeptUntil(log, 15_100);
     }
 

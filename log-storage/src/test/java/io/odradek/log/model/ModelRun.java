@@ -12,9 +12,9 @@ import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
-import io.odradek.log.model.History.Batch;
-import io.odradek.log.model.History.Entry;
-import io.odradek.log.model.Readers.Read;
+import io.odradek.log.model.LogModel.Batch;
+import io.odradek.log.model.LogModel.Entry;
+import io.odradek.log.model.LogReaders.Read;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.LogSlice;
@@ -61,13 +61,13 @@ final class ModelRun {
     private final SplittableRandom random;
     private final boolean traces;
     private final List<Step> steps = new ArrayList<>();
-    private final List<Replica> replicas = new ArrayList<>();
+    private final List<ModelReplica> replicas = new ArrayList<>();
     private final LogConfig config;
     private final CleanRules rules;
-    private final Workload workload;
+    private final ModelWorkload workload;
     private final long delayMs;
     private final int cleanerSlowness;
-    private Replica leader;
+    private ModelReplica leader;
     private int epoch;
     private long nowMs = 10_000;
     private long highWatermark;
@@ -93,7 +93,7 @@ final class ModelRun {
                 batchRules,
                 Long.MAX_VALUE,
                 random.nextInt(100),
-                new DeliveryRules(delayMs, Workload.HEADER_DELAY_MAX_MS));
+                new DeliveryRules(delayMs, ModelWorkload.HEADER_DELAY_MAX_MS));
         rules = new CleanRules(
                 0,
                 0,
@@ -101,9 +101,9 @@ final class ModelRun {
                 random.nextInt(150),
                 random.nextInt(200, 2000),
                 1000);
-        workload = new Workload(random, delayMs);
+        workload = new ModelWorkload(random, delayMs);
         for (int left = random.nextInt(1, 4); left > 0; left--) {
-            replicas.add(new Replica(new SimDisk(random.split()), config, nowMs));
+            replicas.add(new ModelReplica(new SimDisk(random.split()), config, nowMs));
         }
         leader = replicas.getFirst();
         for (Step step : Step.values()) {
@@ -117,7 +117,7 @@ final class ModelRun {
         for (int i = 0; i < STEPS; i++) {
             nowMs += random.nextInt(30);
             Step step = steps.get(random.nextInt(steps.size()));
-            Replica replica = switch (step) {
+            ModelReplica replica = switch (step) {
                 case WRITE, COMMIT, DELETE_RECORDS, RETENTION -> leader;
                 case FETCH ->
                     replicas.get((replicas.indexOf(leader) + random.nextInt(1, Math.max(2, replicas.size())))
@@ -129,7 +129,7 @@ final class ModelRun {
             }
             trace(step, replica);
             try {
-                take(step, replica);
+                runStep(step, replica);
                 check(replica);
             } catch (SimulatedCrash crash) {
                 recover(replica);
@@ -138,7 +138,7 @@ final class ModelRun {
         converge();
     }
 
-    private void trace(Object event, Replica replica) {
+    private void trace(Object event, ModelReplica replica) {
         if (traces) {
             System.out.printf(
                     "%d %s on %d%s: %s, committed %d, cleaned %d, files %s%n",
@@ -153,7 +153,7 @@ final class ModelRun {
         }
     }
 
-    private void take(Step step, Replica replica) throws IOException {
+    private void runStep(Step step, ModelReplica replica) throws IOException {
         switch (step) {
             case WRITE -> {
                 for (int left = random.nextInt(1, 4); left > 0; left--) {
@@ -179,7 +179,7 @@ final class ModelRun {
             case RETENTION -> retain();
             case ELECT -> elect(replica);
             case REASSIGN ->
-                replicas.set(replicas.indexOf(replica), new Replica(new SimDisk(random.split()), config, nowMs));
+                replicas.set(replicas.indexOf(replica), new ModelReplica(new SimDisk(random.split()), config, nowMs));
             case RESTART -> {
                 replica.restartCleanly(nowMs);
                 restarted(replica);
@@ -196,20 +196,20 @@ final class ModelRun {
         }
     }
 
-    private void recover(Replica replica) throws IOException {
+    private void recover(ModelReplica replica) throws IOException {
         trace("power cut", replica);
         replica.cutPower(nowMs);
         restarted(replica);
         check(replica);
     }
 
-    private void restarted(Replica replica) {
+    private void restarted(ModelReplica replica) {
         if (replica == leader) {
             epoch++;
         }
     }
 
-    private void check(Replica replica) throws IOException {
+    private void check(ModelReplica replica) throws IOException {
         replica.history.truncateTo(replica.log.logEndOffset());
         var facts = new ReplicaCheck.Facts(
                 leader.history, highWatermark, deletedBelow, compactedBelow, rules.deleteRetentionMs(), nowMs);
@@ -225,7 +225,7 @@ final class ModelRun {
         leader.highWatermark = highWatermark;
     }
 
-    private void elect(Replica replica) throws IOException {
+    private void elect(ModelReplica replica) throws IOException {
         if (replica.history.agreesTo(leader.history) >= highWatermark) {
             replica.flush();
             leader = replica;
@@ -233,7 +233,7 @@ final class ModelRun {
         }
     }
 
-    private void fetch(Replica follower) throws IOException {
+    private void fetch(ModelReplica follower) throws IOException {
         PartitionLog log = follower.log;
         long common = follower.history.agreesTo(leader.history);
         if (common < follower.history.end()) {
@@ -254,8 +254,8 @@ final class ModelRun {
         leader.withoutCrash(() -> {
             if (leader.log.read(log.logEndOffset(), random.nextInt(700), Long.MAX_VALUE, true)
                     instanceof LogSlice slice) {
-                assertEquals(slice.sizeInBytes(), slice.soundBytes(), "undamaged batches are taken for corrupt");
-                response.add(Readers.bytes(slice));
+                assertEquals(slice.sizeInBytes(), slice.validBytes(), "undamaged batches are taken for corrupt");
+                response.add(LogReaders.bytes(slice));
             }
         });
         for (ByteBuffer batches : response) {
@@ -282,14 +282,14 @@ final class ModelRun {
         PartitionLog log = leader.log;
         if (random.nextInt(3) == 0) {
             long bytes = Math.min(log.sizeInBytes(), random.nextInt(2000));
-            deleteBelow(log.startUnder(new Retention(-1, bytes), leader.highWatermark, nowMs));
+            deleteBelow(log.retentionStartOffset(new Retention(-1, bytes), leader.highWatermark, nowMs));
             assertTrue(log.sizeInBytes() >= bytes, "retention.bytes deleted too much");
             return;
         }
         var retention = new Retention(random.nextInt(600), -1);
-        long start = log.startUnder(retention, leader.highWatermark, nowMs);
+        long start = log.retentionStartOffset(retention, leader.highWatermark, nowMs);
         assertTrue(start <= leader.highWatermark);
-        for (Read read : Readers.stored(log, _ -> {})) {
+        for (Read read : LogReaders.stored(log, _ -> {})) {
             Batch batch = leader.history.at(read.offset());
             Entry entry = batch.entries().get((int) (read.offset() - batch.base()));
             assertTrue(
@@ -300,7 +300,7 @@ final class ModelRun {
     }
 
     /** Continues or begins a compaction; false if the log has nothing to compact. */
-    private boolean clean(Replica replica, int stepsMax) throws IOException {
+    private boolean clean(ModelReplica replica, int stepsMax) throws IOException {
         removableBelow = Math.max(
                 removableBelow,
                 replicas.stream().mapToLong(one -> one.log.cleanedTo()).min().orElseThrow());
@@ -318,7 +318,7 @@ final class ModelRun {
         return true;
     }
 
-    private void cleanUntilIdle(Replica replica) throws IOException {
+    private void cleanUntilIdle(ModelReplica replica) throws IOException {
         trace("clean until idle", replica);
         int fruitless = 0;
         for (long before = replica.log.cleanedTo();
@@ -334,12 +334,12 @@ final class ModelRun {
     private void converge() throws IOException {
         replicas.forEach(replica -> replica.crashSoon(-1));
         cleanUntilIdle(leader);
-        for (long id = 0; id < Workload.PRODUCERS; id++) {
+        for (long id = 0; id < ModelWorkload.PRODUCERS; id++) {
             var _ = workload.endTransaction(leader, id, epoch, nowMs);
         }
         commit(leader.history.end());
         nowMs += 1000;
-        for (Replica replica : replicas) {
+        for (ModelReplica replica : replicas) {
             while (replica != leader
                     && (replica.highWatermark < highWatermark || replica.history.end() > highWatermark)) {
                 long before = replica.highWatermark;
@@ -350,7 +350,7 @@ final class ModelRun {
             cleanUntilIdle(replica);
             long sealed = replica.log.segmentStarts().getLast().offset();
             Set<String> keys = new HashSet<>();
-            for (Read read : Readers.stored(replica.log, _ -> {})) {
+            for (Read read : LogReaders.stored(replica.log, _ -> {})) {
                 assertTrue(
                         read.offset() >= sealed
                                 || read.offset() < deletedBelow

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
-import io.odradek.log.model.History.Batch;
-import io.odradek.log.model.History.Entry;
-import io.odradek.log.model.History.Producer;
-import io.odradek.log.model.History.Transaction;
-import io.odradek.log.model.Readers.Read;
+import io.odradek.log.model.LogModel.Batch;
+import io.odradek.log.model.LogModel.Entry;
+import io.odradek.log.model.LogModel.Producer;
+import io.odradek.log.model.LogModel.Transaction;
+import io.odradek.log.model.LogReaders.Read;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.ProducerState;
 import io.odradek.log.partition.TimestampedOffset;
@@ -34,28 +34,28 @@ final class ReplicaCheck {
      * @param compactedBelow no compaction was planned beyond it
      */
     record Facts(
-            History history,
+            LogModel history,
             long highWatermark,
             long deletedBelow,
             long compactedBelow,
             long deleteRetentionMs,
             long nowMs) {}
 
-    private final Replica replica;
+    private final ModelReplica replica;
     private final PartitionLog log;
-    private final History history;
+    private final LogModel history;
     private final Facts facts;
     private final RandomGenerator random;
     private final List<Read> stored;
     private final List<Read> markers = new ArrayList<>();
 
-    ReplicaCheck(Replica replica, Facts facts, RandomGenerator random) throws IOException {
+    ReplicaCheck(ModelReplica replica, Facts facts, RandomGenerator random) throws IOException {
         this.replica = replica;
         this.log = replica.log;
         this.history = replica.history;
         this.facts = facts;
         this.random = random;
-        this.stored = Readers.stored(log, this::checkBatch);
+        this.stored = LogReaders.stored(log, this::checkBatch);
     }
 
     void run() throws IOException {
@@ -145,7 +145,7 @@ final class ReplicaCheck {
         }
         assertEquals(
                 expected,
-                Readers.consume(log, from, limit, fetchBytes, committed),
+                LogReaders.consume(log, from, limit, fetchBytes, committed),
                 committed ? "read_committed" : "read_uncommitted");
     }
 
@@ -165,7 +165,7 @@ final class ReplicaCheck {
     }
 
     private void checkProducers() {
-        for (long id = 0; id < Workload.PRODUCERS; id++) {
+        for (long id = 0; id < ModelWorkload.PRODUCERS; id++) {
             Batch data = history.lastOf(id, false);
             Batch last = history.lastOf(id, true);
             if (data != null && last != null && data.base() >= facts.deletedBelow) {

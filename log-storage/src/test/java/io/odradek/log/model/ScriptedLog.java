@@ -26,7 +26,7 @@ final class ScriptedLog {
     static final long SEGMENT_MS = 1000;
     static final CleanRules RULES = new CleanRules(0, 0, Long.MAX_VALUE, 100, 1, 1000);
 
-    final Replica replica;
+    final ModelReplica replica;
     long nowMs = 10_000;
 
     ScriptedLog() throws IOException {
@@ -35,7 +35,7 @@ final class ScriptedLog {
 
     ScriptedLog(DeliveryRules delivery, long diskSeed) throws IOException {
         var config = new LogConfig(1 << 30, SEGMENT_MS, 100, BatchRules.DEFAULT, Long.MAX_VALUE, 0, delivery);
-        replica = new Replica(new SimDisk(new SplittableRandom(diskSeed)), config, nowMs);
+        replica = new ModelReplica(new SimDisk(new SplittableRandom(diskSeed)), config, nowMs);
     }
 
     PartitionLog log() {
@@ -58,16 +58,16 @@ final class ScriptedLog {
                 .compression(Compression.GZIP)
                 .add(
                         nowMs,
-                        Workload.utf8(key),
-                        Workload.utf8(value),
-                        List.of(new LogRecord.Header("delivery.time", Workload.utf8(Long.toString(dueMs))))));
+                        ModelWorkload.utf8(key),
+                        ModelWorkload.utf8(value),
+                        List.of(new LogRecord.Header("delivery.time", ModelWorkload.utf8(Long.toString(dueMs))))));
     }
 
     private BatchBuilder batch(String... records) {
         var batch = new BatchBuilder();
         for (String record : records) {
             String[] parts = record.split("=");
-            batch.add(nowMs, Workload.utf8(parts[0]), parts.length == 1 ? null : Workload.utf8(parts[1]));
+            batch.add(nowMs, ModelWorkload.utf8(parts[0]), parts.length == 1 ? null : ModelWorkload.utf8(parts[1]));
         }
         return batch;
     }
@@ -113,14 +113,14 @@ final class ScriptedLog {
                 i < batches
                         && leader.log().read(log().logEndOffset(), 1, Long.MAX_VALUE, true) instanceof LogSlice slice;
                 i++) {
-            assertInstanceOf(AppendOutcome.Appended.class, log().appendAsFollower(Readers.bytes(slice), nowMs));
+            assertInstanceOf(AppendOutcome.Appended.class, log().appendAsFollower(LogReaders.bytes(slice), nowMs));
         }
         nowMs = leader.nowMs;
     }
 
     /** What a {@code read_committed} consumer gets. */
     List<String> committed() throws IOException {
-        return Readers.consume(log(), log().logStartOffset(), log().committed(log().logEndOffset()), 1, true).stream()
+        return LogReaders.consume(log(), log().logStartOffset(), log().committed(log().logEndOffset()), 1, true).stream()
                 .filter(read -> !read.key().equals("filler"))
                 .map(read -> read.key() + (read.value() == null ? "" : "=" + read.value()))
                 .toList();
@@ -128,7 +128,7 @@ final class ScriptedLog {
 
     int markers() throws IOException {
         int[] count = {0};
-        var _ = Readers.stored(log(), batch -> count[0] += batch.isControl() ? 1 : 0);
+        var _ = LogReaders.stored(log(), batch -> count[0] += batch.isControl() ? 1 : 0);
         return count[0];
     }
 }

@@ -86,7 +86,7 @@ final class TrimmedLogTest {
         leader.put("b=2");
         var follower = new ScriptedLog();
         follower.log().assignEpochStart(5, 0);
-        follower.log().appendAsFollower(Readers.bytes((LogSlice) leader.log().read(0, 1000, 2, true)), 0);
+        follower.log().appendAsFollower(LogReaders.bytes((LogSlice) leader.log().read(0, 1000, 2, true)), 0);
         assertEquals(List.of("a=1", "b=2"), follower.committed());
     }
 

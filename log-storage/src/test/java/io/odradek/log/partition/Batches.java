@@ -58,22 +58,22 @@ final class Batches {
     }
 
     /** "offset@epoch:value" of every record. */
-    static List<String> show(ByteBuffer batches) {
-        List<String> shown = new ArrayList<>();
+    static List<String> render(ByteBuffer batches) {
+        List<String> rendered = new ArrayList<>();
         BatchCursor cursor = new BatchCursor(batches);
         while (cursor.next()) {
             RecordIterator records = new RecordIterator(cursor.view(), 1 << 24);
             while (records.hasNext()) {
                 LogRecord record = records.next();
                 ByteBuffer value = record.value();
-                shown.add(record.offset()
+                rendered.add(record.offset()
                         + "@"
                         + cursor.view().leaderEpoch()
                         + ":"
                         + (value == null ? "null" : StandardCharsets.UTF_8.decode(value.duplicate())));
             }
         }
-        return shown;
+        return rendered;
     }
 
     static ByteBuffer copy(LogSlice slice) throws IOException {
@@ -90,7 +90,7 @@ final class Batches {
         long offset = from;
         while (log.read(offset, 1 << 20, log.logEndOffset(), true) instanceof LogSlice slice) {
             offset = slice.nextOffset();
-            all.addAll(show(copy(slice)));
+            all.addAll(render(copy(slice)));
         }
         return all;
     }

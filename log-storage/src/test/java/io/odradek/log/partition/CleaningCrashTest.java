@@ -16,7 +16,7 @@ final class CleaningCrashTest {
     private static final Path ROOT = Path.of("/data");
     private static final String LONG = "x".repeat(700);
 
-    private static void script(CompactedLog log) throws IOException {
+    private static void script(CompactedLogModel log) throws IOException {
         log.open();
         for (int i = 0; i < 30; i++) {
             if (i % 11 == 10) {
@@ -53,7 +53,7 @@ final class CleaningCrashTest {
     @Test
     void everyLastValueSurvivesACrashAtEveryOperation() throws IOException {
         SimDisk whole = new SimDisk(new SplittableRandom(0));
-        script(new CompactedLog(whole, ROOT));
+        script(new CompactedLogModel(whole, ROOT));
         long operations = whole.operations();
         assertTrue(operations > 200, () -> "only " + operations + " operations");
         for (long n = 3; n <= operations; n++) {
@@ -65,7 +65,7 @@ final class CleaningCrashTest {
 
     private static void crashAt(long n, int seed) throws IOException {
         SimDisk disk = new SimDisk(new SplittableRandom(n * 31 + seed));
-        CompactedLog log = new CompactedLog(disk, ROOT);
+        CompactedLogModel log = new CompactedLogModel(disk, ROOT);
         disk.crashAtOperation(n);
         try {
             try {
@@ -117,7 +117,7 @@ final class CleaningCrashTest {
 
     private static void randomRun(SplittableRandom random) throws IOException {
         SimDisk disk = new SimDisk(random.split());
-        CompactedWork work = new CompactedWork(disk, ROOT, random.split());
+        CompactionWorkload work = new CompactionWorkload(disk, ROOT, random.split());
         work.log().open();
         for (int crash = 0; crash < 4; crash++) {
             disk.crashAtOperation(disk.operations() + 1 + random.nextInt(400));

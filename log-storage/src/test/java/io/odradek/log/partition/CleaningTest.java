@@ -27,11 +27,11 @@ final class CleaningTest {
     private static final String LONG = "x".repeat(900);
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
-    private CompactedLog log = never();
+    private CompactedLogModel log = placeholder();
 
-    private static CompactedLog never() {
+    private static CompactedLogModel placeholder() {
         try {
-            return new CompactedLog(new SimDisk(new SplittableRandom(0)), Path.of("/none"));
+            return new CompactedLogModel(new SimDisk(new SplittableRandom(0)), Path.of("/none"));
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -39,7 +39,7 @@ final class CleaningTest {
 
     @BeforeEach
     void open() throws IOException {
-        log = new CompactedLog(disk, Path.of("/data"));
+        log = new CompactedLogModel(disk, Path.of("/data"));
         log.open();
     }
 
@@ -51,7 +51,7 @@ final class CleaningTest {
     }
 
     @Test
-    void ofEveryKeyTheLastValueStaysWhereItWas() throws IOException {
+    void theLastValueOfEveryKeyKeepsItsOffset() throws IOException {
         write(100);
         log.flush(true);
         long segments = log.log().segmentCount();
@@ -61,7 +61,7 @@ final class CleaningTest {
         assertTrue(cleaning.recordsRemoved() >= active - 10, "" + cleaning.recordsRemoved());
         log.check();
         assertEquals(10 + 100 - active, log.read().size());
-        assertNull(log.clean(CompactedLog.RULES, 100), "nothing is left to do");
+        assertNull(log.clean(CompactedLogModel.RULES, 100), "nothing is left to do");
         log.closeAndReopen(true);
         log.closeAndReopen(false);
         write(50);
@@ -72,7 +72,7 @@ final class CleaningTest {
     }
 
     @Test
-    void nothingOfACompactionIsLeftButTheLog() throws IOException {
+    void compactionLeavesNoTemporaryFiles() throws IOException {
         write(100);
         log.flush(true);
         int open = disk.openFiles();
@@ -85,7 +85,7 @@ final class CleaningTest {
     }
 
     @Test
-    void segmentsThatAreGatheredTakeTheirProducerSnapshotsAlong() throws IOException {
+    void mergingSegmentsDeletesTheirProducerSnapshots() throws IOException {
         write(400);
         log.flush(false);
         long before = log.log().segmentCount();
@@ -107,7 +107,7 @@ final class CleaningTest {
     }
 
     @Test
-    void aTombstoneStaysAsLongAsItMustAndThenGoes() throws IOException {
+    void aTombstoneIsRetainedUntilItExpires() throws IOException {
         write(30);
         log.append(Compression.ZSTD, -1, false, "k3", "-", "k4", "-", "other", "kept");
         write(20);
@@ -134,7 +134,7 @@ final class CleaningTest {
     }
 
     private List<String> values(String key) throws IOException {
-        return log.shown().stream().filter(s -> s.contains(":" + key + "=")).toList();
+        return log.rendered().stream().filter(s -> s.contains(":" + key + "=")).toList();
     }
 
     @Test
@@ -155,11 +155,11 @@ final class CleaningTest {
         flush.run();
         log.log().completeFlush(flush);
         long end = log.log().logEndOffset();
-        CleanPlan.Decision plan = log.log().planCleaning(CompactedLog.RULES, end, 5000);
+        CleanPlan.Decision plan = log.log().planCleaning(CompactedLogModel.RULES, end, 5000);
         run(log.log()
                 .beginCleaning(
                         assertInstanceOf(CleanPlan.Clean.class, plan),
-                        CompactedLog.RULES,
+                        CompactedLogModel.RULES,
                         new OffsetMap(1000, 0.9, 100),
                         5000));
         var slice = (LogSlice) log.log().read(0, 1, end, true);
@@ -184,18 +184,18 @@ final class CleaningTest {
     }
 
     @Test
-    void aTransactionWhoseMarkerMayStillBeLostIsLeftAlone() throws IOException {
+    void aTransactionWithAnUncommittedMarkerIsNotCompacted() throws IOException {
         log.append(Compression.NONE, 1, true, "a", "of a transaction");
         write(30);
         long watermark = log.end();
         log.endTransaction(1, true);
         log.flush(true);
-        assertInstanceOf(CleanPlan.NotYet.class, log.log().planCleaning(CompactedLog.RULES, watermark, log.nowMs));
-        assertInstanceOf(CleanPlan.Clean.class, log.log().planCleaning(CompactedLog.RULES, log.end(), log.nowMs));
+        assertInstanceOf(CleanPlan.NotYet.class, log.log().planCleaning(CompactedLogModel.RULES, watermark, log.nowMs));
+        assertInstanceOf(CleanPlan.Clean.class, log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs));
     }
 
     @Test
-    void abortedRecordsGoAndTheirMarkersFollow() throws IOException {
+    void abortedRecordsAndThenTheirMarkersAreRemoved() throws IOException {
         log.append(Compression.NONE, 1, true, "a", "committed");
         log.append(Compression.NONE, 2, true, "a", "aborted", "b", "aborted");
         log.endTransaction(2, false);
@@ -206,7 +206,7 @@ final class CleaningTest {
         log.append(Compression.NONE, 2, false, "k2", "last of 2");
         write(10);
         log.flush(true);
-        assertNull(log.clean(CompactedLog.RULES, 100), "a transaction has been open from the start");
+        assertNull(log.clean(CompactedLogModel.RULES, 100), "a transaction has been open from the start");
         log.endTransaction(1, true);
         log.endTransaction(3, true);
         write(10);
@@ -232,12 +232,12 @@ final class CleaningTest {
     void aFullMapCompactsAsFarAsItReached() throws IOException {
         write(100);
         log.flush(true);
-        CleanPlan.Decision whole = log.log().planCleaning(CompactedLog.RULES, log.end(), log.nowMs);
+        CleanPlan.Decision whole = log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs);
         long to = assertInstanceOf(CleanPlan.Clean.class, whole).to();
         long before = -1;
         int rounds = 0;
         while (log.log().cleanedTo() < to) {
-            Cleaning part = Objects.requireNonNull(log.clean(CompactedLog.RULES, 4));
+            Cleaning part = Objects.requireNonNull(log.clean(CompactedLogModel.RULES, 4));
             assertEquals(Cleaning.State.DONE, part.state());
             assertTrue(part.cleanedTo() > before, "no progress");
             before = part.cleanedTo();
@@ -248,16 +248,16 @@ final class CleaningTest {
     }
 
     @Test
-    void aTruncationMakesTheRestOfACompactionVoid() throws IOException {
+    void aTruncationCancelsTheRestOfACompaction() throws IOException {
         for (int after = 1; after < 25; after++) {
             log.log().delete();
-            log = new CompactedLog(disk, Path.of("/data" + after));
+            log = new CompactedLogModel(disk, Path.of("/data" + after));
             log.open();
             write(60);
             log.flush(true);
-            CleanPlan.Clean plan = (CleanPlan.Clean) log.log().planCleaning(CompactedLog.RULES, log.end(), log.nowMs);
+            CleanPlan.Clean plan = (CleanPlan.Clean) log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs);
             Cleaning cleaning =
-                    log.log().beginCleaning(plan, CompactedLog.RULES, new OffsetMap(10_000, 0.9, 100), log.nowMs);
+                    log.log().beginCleaning(plan, CompactedLogModel.RULES, new OffsetMap(10_000, 0.9, 100), log.nowMs);
             int steps = 0;
             for (var step = cleaning.next(); step != null; step = cleaning.next()) {
                 step.run();
@@ -316,16 +316,16 @@ final class CleaningTest {
     }
 
     @Test
-    void retentionMayTakeSegmentsMeanwhile() throws IOException {
+    void retentionMayDeleteSegmentsDuringACompaction() throws IOException {
         for (int after = 1; after < 25; after++) {
             log.log().delete();
-            log = new CompactedLog(disk, Path.of("/data" + after));
+            log = new CompactedLogModel(disk, Path.of("/data" + after));
             log.open();
             write(60);
             log.flush(true);
-            CleanPlan.Clean plan = (CleanPlan.Clean) log.log().planCleaning(CompactedLog.RULES, log.end(), log.nowMs);
+            CleanPlan.Clean plan = (CleanPlan.Clean) log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs);
             Cleaning cleaning =
-                    log.log().beginCleaning(plan, CompactedLog.RULES, new OffsetMap(10_000, 0.9, 100), log.nowMs);
+                    log.log().beginCleaning(plan, CompactedLogModel.RULES, new OffsetMap(10_000, 0.9, 100), log.nowMs);
             int steps = 0;
             for (var step = cleaning.next(); step != null; step = cleaning.next()) {
                 step.run();
@@ -342,7 +342,7 @@ final class CleaningTest {
     }
 
     @Test
-    void whatWasSavedIsNotBelievedAfterATruncationBelow() throws IOException {
+    void theCleanerCheckpointIsIgnoredAfterATruncationBelowIt() throws IOException {
         write(60);
         log.flush(true);
         log.cleanAll();
@@ -353,29 +353,29 @@ final class CleaningTest {
         write30();
         log.log().close(false);
         PartitionLog again =
-                PartitionLog.open(disk, log.directory(), CompactedLog.CONFIG, new OpenInfo(false, 0, 0, saved), 0);
+                PartitionLog.open(disk, log.directory(), CompactedLogModel.CONFIG, new OpenInfo(false, 0, 0, saved), 0);
         assertEquals(0, again.cleanedTo());
         assertInstanceOf(
                 CleanPlan.NotYet.class,
-                again.planCleaning(CompactedLog.RULES, 60, log.nowMs),
+                again.planCleaning(CompactedLogModel.RULES, 60, log.nowMs),
                 "its leader epochs are known from its batches alone, and those could go");
         FlushTask flush = again.beginFlush();
         flush.run();
         again.completeFlush(flush);
-        CleanPlan.Decision plan = again.planCleaning(CompactedLog.RULES, 60, log.nowMs);
+        CleanPlan.Decision plan = again.planCleaning(CompactedLogModel.RULES, 60, log.nowMs);
         run(again.beginCleaning(
                 assertInstanceOf(CleanPlan.Clean.class, plan),
-                CompactedLog.RULES,
+                CompactedLogModel.RULES,
                 new OffsetMap(10_000, 0.9, 100),
                 log.nowMs));
         long reached = again.cleanedTo();
         again.close(false);
-        again = PartitionLog.open(disk, log.directory(), CompactedLog.CONFIG, new OpenInfo(false, 0, 0, reached), 0);
+        again = PartitionLog.open(disk, log.directory(), CompactedLogModel.CONFIG, new OpenInfo(false, 0, 0, reached), 0);
         assertEquals(reached >= saved ? reached : 0, again.cleanedTo());
     }
 
     @Test
-    void whoWantsRecordsIsNotGivenHeadersAlone() throws IOException {
+    void readRecordsSkipsEmptyBatches() throws IOException {
         write(100);
         log.flush(true);
         log.cleanAll();
@@ -384,17 +384,17 @@ final class CleaningTest {
         int headers = 0;
         for (long offset = 0; offset < log.end(); offset++) {
             LogSlice all = (LogSlice) log.log().read(offset, atMost, log.end(), true);
-            headers += Batches.show(Batches.copy(all)).isEmpty() ? 1 : 0;
+            headers += Batches.render(Batches.copy(all)).isEmpty() ? 1 : 0;
             LogSlice some = (LogSlice) log.log().readRecords(offset, atMost, log.end(), true);
-            assertFalse(Batches.show(Batches.copy(some)).isEmpty(), "at " + offset);
+            assertFalse(Batches.render(Batches.copy(some)).isEmpty(), "at " + offset);
         }
         assertTrue(headers > 0, "no header was left to skip");
         assertInstanceOf(ReadOutcome.Empty.class, log.log().readRecords(log.end(), 1, log.end(), true));
     }
 
     private static LogConfig keyed() {
-        BatchRules rules = CompactedLog.CONFIG.rules();
-        return CompactedLog.CONFIG.withRules(new BatchRules(
+        BatchRules rules = CompactedLogModel.CONFIG.rules();
+        return CompactedLogModel.CONFIG.withRules(new BatchRules(
                 rules.maxMessageBytes(),
                 rules.timestampType(),
                 rules.timestampBeforeMaxMs(),
@@ -403,20 +403,20 @@ final class CleaningTest {
     }
 
     @Test
-    void whoReadsAnOldSegmentReadsOn() throws IOException {
+    void aSliceOfAnOldSegmentStaysReadable() throws IOException {
         write(60);
         log.flush(true);
         LogSlice slice = (LogSlice) log.log().read(0, 3000, log.end(), true);
         log.cleanAll();
-        assertEquals(3, Batches.show(Batches.copy(slice)).size());
+        assertEquals(3, Batches.render(Batches.copy(slice)).size());
     }
 
     @Test
-    void aSegmentThatIsDamagedIsLeftAsItIs() throws IOException {
+    void aCorruptSegmentIsLeftUnchanged() throws IOException {
         write(60);
         log.flush(true);
         disk.flipBit(log.directory().resolve("00000000000000000000.log"), 8L * 1500);
-        Cleaning cleaning = Objects.requireNonNull(log.clean(CompactedLog.RULES, 100));
+        Cleaning cleaning = Objects.requireNonNull(log.clean(CompactedLogModel.RULES, 100));
         assertEquals(Cleaning.State.FAILED, cleaning.state());
         assertTrue(
                 String.valueOf(cleaning.failure()).contains("00000000000000000000.log"),
@@ -432,7 +432,7 @@ final class CleaningTest {
         write(60);
         log.flush(true);
         disk.capacity(disk.usedBytes() + 50);
-        Cleaning cleaning = Objects.requireNonNull(log.clean(CompactedLog.RULES, 100));
+        Cleaning cleaning = Objects.requireNonNull(log.clean(CompactedLogModel.RULES, 100));
         assertEquals(Cleaning.State.FAILED, cleaning.state());
         disk.capacity(Long.MAX_VALUE);
         log.check();
@@ -441,7 +441,7 @@ final class CleaningTest {
     }
 
     @Test
-    void aFollowerTakesACompactedLogAndKnowsItsProducers() throws IOException {
+    void aFollowerReplicatesACompactedLogWithItsProducerState() throws IOException {
         for (int i = 0; i < 40; i++) {
             log.append(Compression.NONE, 5, false, "k" + i % 3, i + LONG);
         }
@@ -450,7 +450,7 @@ final class CleaningTest {
         log.flush(true);
         log.cleanAll();
         PartitionLog follower =
-                PartitionLog.open(disk, Path.of("/data/follower-0"), CompactedLog.CONFIG, OpenInfo.UNKNOWN, 0);
+                PartitionLog.open(disk, Path.of("/data/follower-0"), CompactedLogModel.CONFIG, OpenInfo.UNKNOWN, 0);
         long at = 0;
         while (log.log().read(at, 3000, log.end(), true) instanceof LogSlice slice) {
             at = slice.nextOffset();
@@ -461,7 +461,7 @@ final class CleaningTest {
         assertEquals(0, follower.lastSequence(6));
         assertEquals(Batches.readAll(log.log(), 0), Batches.readAll(follower, 0));
         follower.close(false);
-        follower = PartitionLog.open(disk, Path.of("/data/follower-0"), CompactedLog.CONFIG, OpenInfo.UNKNOWN, 0);
+        follower = PartitionLog.open(disk, Path.of("/data/follower-0"), CompactedLogModel.CONFIG, OpenInfo.UNKNOWN, 0);
         assertEquals(Batches.readAll(log.log(), 0), Batches.readAll(follower, 0));
         for (long offset = 0; offset < log.end(); offset++) {
             assertEquals(firstAt(follower, offset), firstAt(log.log(), offset), "read at " + offset);
@@ -469,7 +469,7 @@ final class CleaningTest {
     }
 
     private static String firstAt(PartitionLog log, long offset) throws IOException {
-        return Batches.show(Batches.copy((LogSlice) log.read(offset, 1, log.logEndOffset(), true)))
+        return Batches.render(Batches.copy((LogSlice) log.read(offset, 1, log.logEndOffset(), true)))
                 .toString();
     }
 
@@ -483,12 +483,12 @@ final class CleaningTest {
         log.nowMs += 5001;
         Cleaning cleaning = Objects.requireNonNull(log.clean(soon, 100));
         assertEquals(Cleaning.State.DONE, cleaning.state());
-        assertEquals(List.of("1:k=2"), log.shown());
+        assertEquals(List.of("1:k=2"), log.rendered());
     }
 
     /** Replay one: {@code ./test log-storage CleaningTest -Dodradek.seed=SEED}. */
     @Test
-    void randomLogsMeanTheSameAfterEveryCompaction() throws IOException {
+    void randomLogsKeepTheirLatestValuesAfterEveryCompaction() throws IOException {
         Long one = Long.getLong("odradek.seed");
         long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("odradek.runs", 60) : 1;
@@ -496,7 +496,7 @@ final class CleaningTest {
         for (long seed = first; seed < first + runs; seed++) {
             try {
                 SplittableRandom random = new SplittableRandom(seed);
-                CompactedWork work = new CompactedWork(new SimDisk(random.split()), Path.of("/data"), random);
+                CompactionWorkload work = new CompactionWorkload(new SimDisk(random.split()), Path.of("/data"), random);
                 work.log().open();
                 for (int step = 0; step < 300; step++) {
                     work.step();

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanRules;
-import io.odradek.log.io.ColdRead;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.SegmentFiles;
@@ -36,12 +36,12 @@ final class ColdLogTest {
     private static final int BATCHES = 8_000;
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
-    private final Impatience reader = new Impatience();
-    private final List<Path> waitedFor = new ArrayList<>();
+    private final NonBlockingReader reader = new NonBlockingReader();
+    private final List<Path> blockingReads = new ArrayList<>();
     private PartitionLog log;
-    private int tries;
+    private int attempts;
 
-    enum Look {
+    enum ReadOperation {
         READ,
         READ_MESSAGES,
         ABORTED,
@@ -53,23 +53,23 @@ final class ColdLogTest {
         RETENTION,
         COMPACTION;
 
-        Object at(PartitionLog log) throws IOException {
+        Object run(PartitionLog log) throws IOException {
             long end = log.logEndOffset();
             return switch (this) {
-                case READ -> told(log.read(1_230, 100_000, end, true));
-                case READ_MESSAGES -> told(log.readMessages(1_001, 100_000, end, true));
+                case READ -> describe(log.read(1_230, 100_000, end, true));
+                case READ_MESSAGES -> describe(log.readMessages(1_001, 100_000, end, true));
                 case ABORTED -> log.aborted(900, 2_100);
                 case SIZE -> log.sizeInBytes();
                 case BY_TIME -> log.firstAtOrAfter(7_321);
                 case LATEST_TIME -> log.maxTimestamp();
                 case APPENDED_AFTER -> log.firstAppendedAfter(BATCHES - 100, 0);
                 case SEGMENT_STARTS -> log.segmentStarts();
-                case RETENTION -> log.startUnder(new Retention(3_000, 6_000_000), end, BATCHES);
+                case RETENTION -> log.retentionStartOffset(new Retention(3_000, 6_000_000), end, BATCHES);
                 case COMPACTION -> log.planCleaning(RULES, end, BATCHES);
             };
         }
 
-        private static String told(ReadOutcome outcome) throws IOException {
+        private static String describe(ReadOutcome outcome) throws IOException {
             try (LogSlice slice = (LogSlice) outcome) {
                 return slice + " at " + slice.position();
             }
@@ -87,7 +87,7 @@ final class ColdLogTest {
             }
         }
         openCold();
-        disk.onColdRead(waitedFor::add);
+        disk.onColdRead(blockingReads::add);
     }
 
     private void openCold() throws IOException {
@@ -95,7 +95,7 @@ final class ColdLogTest {
         log.close(true);
         log = PartitionLog.open(disk, DIRECTORY, CONFIG, new OpenInfo(true, end, 0), 0);
         disk.dropCaches();
-        waitedFor.clear();
+        blockingReads.clear();
     }
 
     @AfterEach
@@ -104,23 +104,23 @@ final class ColdLogTest {
         assertEquals(0, disk.openFiles(), () -> disk.openFilesByName().toString());
     }
 
-    private interface Meanwhile {
-        void happens() throws IOException;
+    private interface BetweenAttempts {
+        void run() throws IOException;
     }
 
-    private Object untilFound(Look look, Meanwhile meanwhile) throws IOException {
-        return untilFound(() -> look.at(log), meanwhile);
+    private Object retryUntilDone(ReadOperation operation, BetweenAttempts betweenAttempts) throws IOException {
+        return retryUntilDone(() -> operation.run(log), betweenAttempts);
     }
 
-    private Object untilFound(CallableOp<Object, IOException> look, Meanwhile meanwhile) throws IOException {
-        for (tries = 1; tries < 1_000; tries++) {
+    private Object retryUntilDone(CallableOp<Object, IOException> operation, BetweenAttempts betweenAttempts) throws IOException {
+        for (attempts = 1; attempts < 1_000; attempts++) {
             try {
-                return reader.look(look);
-            } catch (ColdRead cold) {
+                return reader.tryRead(operation);
+            } catch (PageCacheMissException miss) {
                 disk.onColdRead(_ -> {});
-                cold.bring();
-                disk.onColdRead(waitedFor::add);
-                meanwhile.happens();
+                miss.prefetch();
+                disk.onColdRead(blockingReads::add);
+                betweenAttempts.run();
             }
         }
         throw new AssertionError("it is put off for ever");
@@ -128,29 +128,29 @@ final class ColdLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void findsWhatOneFindsWhoWaits(Look look) throws IOException, ColdRead {
-        Object expected = look.at(log);
-        assertFalse(waitedFor.isEmpty(), "it needs no disk");
+    void returnsTheSameAsABlockingRead(ReadOperation operation) throws IOException, PageCacheMissException {
+        Object expected = operation.run(log);
+        assertFalse(blockingReads.isEmpty(), "it needs no disk");
         openCold();
 
-        assertEquals(expected, untilFound(look, () -> {}));
-        assertEquals(List.of(), waitedFor);
-        assertEquals(expected, reader.look(() -> look.at(log)), "and at once the next time");
+        assertEquals(expected, retryUntilDone(operation, () -> {}));
+        assertEquals(List.of(), blockingReads);
+        assertEquals(expected, reader.tryRead(() -> operation.run(log)), "and at once the next time");
     }
 
     @ParameterizedTest
     @EnumSource
-    void endsThoughAllThatWasBroughtIsGoneBeforeTheNextTry(Look look) throws IOException {
-        Object expected = look.at(log);
+    void finishesEvenIfPrefetchedDataIsEvictedBeforeEveryRetry(ReadOperation operation) throws IOException {
+        Object expected = operation.run(log);
         openCold();
-        assertEquals(expected, untilFound(look, () -> {
+        assertEquals(expected, retryUntilDone(operation, () -> {
             log.releaseHandles();
             disk.dropCaches();
         }));
     }
 
     @Test
-    void aLongTransactionIsFoundBehindMoreSegmentsWithAbortsThanAReaderHasTries() throws IOException, ColdRead {
+    void aLongTransactionIsFoundAcrossMoreSegmentsThanAReaderHasAttempts() throws IOException, PageCacheMissException {
         long from = log.logEndOffset();
         begin(1, 10);
         for (int producer = 2; producer < 50; producer++) {
@@ -163,18 +163,18 @@ final class ColdLogTest {
         openCold();
 
         var expected = List.of(new AbortedTransaction(1, from, marker, marker + 1));
-        assertEquals(expected, untilFound(() -> log.aborted(from, from + 1), () -> {}));
-        assertEquals(List.of(), waitedFor);
+        assertEquals(expected, retryUntilDone(() -> log.aborted(from, from + 1), () -> {}));
+        assertEquals(List.of(), blockingReads);
 
         log.releaseHandles();
         disk.dropCaches();
-        assertEquals(expected, untilFound(() -> log.aborted(from, from + 1), () -> {}));
-        assertEquals(List.of(), waitedFor);
-        assertTrue(tries < 5, "only the first segment and the marker's are opened again: " + tries);
+        assertEquals(expected, retryUntilDone(() -> log.aborted(from, from + 1), () -> {}));
+        assertEquals(List.of(), blockingReads);
+        assertTrue(attempts < 5, "only the first segment and the marker's are opened again: " + attempts);
     }
 
     @Test
-    void nothingIsRememberedOfTheAbortsOfASegmentThatTakesRecordsAgain() throws IOException {
+    void noAbortSummaryIsCachedForASegmentThatBecomesActiveAgain() throws IOException {
         begin(1, 150_000);
         begin(1_000_001, 150_000); // In a segment without earlier aborts.
         begin(1_000_000, 10);
@@ -202,21 +202,21 @@ final class ColdLogTest {
     }
 
     @Test
-    void aFileThatNeverSeemsWarmIsTriedOnce() throws IOException {
-        Object expected = Look.READ.at(log);
+    void aFileThatNeverAppearsCachedIsPrefetchedOnce() throws IOException {
+        Object expected = ReadOperation.READ.run(log);
         disk.dropCaches();
-        assertEquals(expected, untilFound(Look.READ, disk::dropCaches));
-        assertEquals(2, tries);
+        assertEquals(expected, retryUntilDone(ReadOperation.READ, disk::dropCaches));
+        assertEquals(2, attempts);
     }
 
     @Test
-    void whatThePageCacheHadIsAskedAgainAfterAWhile() throws IOException, ColdRead {
+    void aCachedRangeIsCheckedAgainAfterAWhile() throws IOException, PageCacheMissException {
         assertFalse(Batches.readAll(log, 1_000).isEmpty());
         try (LogSlice slice = (LogSlice) log.read(1_230, 100_000, log.logEndOffset(), true)) {
-            assertFalse(reader.<Boolean, IOException>lookOn(5_000_000_000L, slice::isCold));
+            assertFalse(reader.<Boolean, IOException>tryContinueRead(5_000_000_000L, slice::isCold));
             disk.dropCaches();
-            assertFalse(reader.<Boolean, IOException>lookOn(5_500_000_000L, slice::isCold));
-            assertTrue(reader.<Boolean, IOException>lookOn(6_500_000_000L, slice::isCold));
+            assertFalse(reader.<Boolean, IOException>tryContinueRead(5_500_000_000L, slice::isCold));
+            assertTrue(reader.<Boolean, IOException>tryContinueRead(6_500_000_000L, slice::isCold));
         }
     }
 
@@ -224,54 +224,54 @@ final class ColdLogTest {
     @ValueSource(booleans = {false, true})
     void aDiskThatFailsOnceFailsTheLog(boolean segmentIsOpen) throws IOException {
         if (segmentIsOpen) {
-            Look.READ.at(log);
+            ReadOperation.READ.run(log);
             disk.dropCaches();
-            waitedFor.clear();
+            blockingReads.clear();
         }
         disk.failNext(SimDisk.Operation.READ, 1);
-        LogException e = assertThrows(LogException.class, () -> untilFound(Look.READ, () -> {}));
+        LogException e = assertThrows(LogException.class, () -> retryUntilDone(ReadOperation.READ, () -> {}));
         assertEquals(LogException.Category.FAILED, e.category());
-        assertEquals(List.of(), waitedFor);
+        assertEquals(List.of(), blockingReads);
     }
 
     @Test
-    void aDamagedIndexIsRebuiltWhole() throws IOException {
-        Object expected = Look.SEGMENT_STARTS.at(log);
+    void aCorruptIndexIsRebuiltCompletely() throws IOException {
+        Object expected = ReadOperation.SEGMENT_STARTS.run(log);
         openCold();
         Path index = SegmentFiles.of(DIRECTORY, 0, SegmentFiles.OFFSET_INDEX);
         try (var file = disk.open(index, SimDisk.Mode.READ_WRITE)) {
             file.write(ByteBuffer.allocate(4).putInt(0, Integer.MAX_VALUE), file.size() - 4);
         }
-        assertEquals(expected, untilFound(Look.SEGMENT_STARTS, () -> {}));
+        assertEquals(expected, retryUntilDone(ReadOperation.SEGMENT_STARTS, () -> {}));
     }
 
     @Test
-    void whatIsBroughtMayHaveBeenDeleted() throws IOException {
-        ColdRead unopened = assertThrows(ColdRead.class, () -> reader.look(() -> Look.READ.at(log)));
-        Look.READ.at(log);
+    void aPrefetchToleratesDeletedFiles() throws IOException {
+        PageCacheMissException unopened = assertThrows(PageCacheMissException.class, () -> reader.tryRead(() -> ReadOperation.READ.run(log)));
+        ReadOperation.READ.run(log);
         disk.dropCaches();
-        ColdRead open = assertThrows(ColdRead.class, () -> reader.look(() -> Look.READ.at(log)));
+        PageCacheMissException open = assertThrows(PageCacheMissException.class, () -> reader.tryRead(() -> ReadOperation.READ.run(log)));
         log.advanceLogStart(5_000, 0).run();
         List<Path> files = disk.files();
-        unopened.bring();
-        open.bring();
+        unopened.prefetch();
+        open.prefetch();
         assertEquals(files, disk.files());
     }
 
     @Test
-    void toAppendAndToDropSegmentsReadsNothing() throws IOException {
+    void appendsAndSegmentDeletionReadNothing() throws IOException {
         log.appendAsLeader(Batches.of(BATCHES, "next"), 0, BATCHES);
         log.advanceLogStart(5_000, 0).run();
-        assertEquals(List.of(), waitedFor);
+        assertEquals(List.of(), blockingReads);
     }
 
     @Test
-    void aSliceKnowsWhetherItsMiddleIsCold() throws IOException, ColdRead {
-        untilFound(Look.READ, () -> {});
+    void aSliceKnowsWhetherItsMiddleIsCold() throws IOException, PageCacheMissException {
+        retryUntilDone(ReadOperation.READ, () -> {});
         try (LogSlice slice = (LogSlice) log.read(0, 190_000, log.logEndOffset(), true)) {
-            assertTrue(reader.<Boolean, IOException>look(slice::isCold));
-            assertEquals(slice.sizeInBytes(), slice.soundBytes());
-            assertFalse(reader.<Boolean, IOException>look(slice::isCold));
+            assertTrue(reader.<Boolean, IOException>tryRead(slice::isCold));
+            assertEquals(slice.sizeInBytes(), slice.validBytes());
+            assertFalse(reader.<Boolean, IOException>tryRead(slice::isCold));
         }
     }
 }

@@ -21,7 +21,7 @@ final class CrashTest {
     private static void journaledScript(CrashWorkload w) throws IOException {
         w.open();
         w.appendOneByOne(1, 10); // takes a ticket
-        w.keepUp();
+        w.runMaintenance();
         w.appendOneByOne(5, 400);
         w.append(1, 10, 7);
         w.flush(false, true);
@@ -41,7 +41,7 @@ final class CrashTest {
         w.kill();
         w.appendOneByOne(1, 10);
         for (int i = 0; i < 12; i++) { // round the ring
-            w.keepUp();
+            w.runMaintenance();
             w.appendOneByOne(4, 1800);
         }
         w.restartAt(0);
@@ -192,7 +192,7 @@ final class CrashTest {
      * that the truncation deleted may be back, and must not vouch for indexes that are half written.
      */
     @Test
-    void whatATruncationDeletedVouchesForNothing() throws IOException {
+    void aSnapshotDeletedByATruncationIsNotTrusted() throws IOException {
         for (int n = 1; n < 60; n++) {
             for (int seed = 0; seed < 20; seed++) {
                 SimDisk disk = new SimDisk(new SplittableRandom(seed));

@@ -63,7 +63,7 @@ final class CrashWorkload {
     /** Where the log may start after a crash, at most: what was under way may not have happened. */
     private long startMax;
 
-    private long promised;
+    private long durableOffset;
     private int epoch = 1;
     private int serial;
 
@@ -75,7 +75,7 @@ final class CrashWorkload {
     private final List<String> trace = new ArrayList<>();
 
     private final int journalBytes;
-    private final Deque<Runnable> upkeep = new ArrayDeque<>();
+    private final Deque<Runnable> maintenanceTasks = new ArrayDeque<>();
     private @Nullable Journal journal;
     private long processes;
     private int journaled;
@@ -130,7 +130,7 @@ final class CrashWorkload {
     }
 
     private void note(String step) {
-        trace.add(disk.operations() + " " + step + ", end " + end() + ", promised " + promised);
+        trace.add(disk.operations() + " " + step + ", end " + end() + ", promised " + durableOffset);
     }
 
     // ------------------------------------------------------------------ steps
@@ -142,11 +142,11 @@ final class CrashWorkload {
                 clean,
                 recoveryPoints.read().getOrDefault(NAME, 0L),
                 logStarts.read().getOrDefault(NAME, 0L));
-        upkeep.clear();
+        maintenanceTasks.clear();
         var opened = new Journal(disk, ROOT);
         journal = opened;
         log = PartitionLog.open(disk, ROOT.resolve("t-0"), CONFIG, info, opened, 0);
-        opened.begin(new JournalConfig(journalBytes, ++processes << 32), upkeep::add, e -> {
+        opened.begin(new JournalConfig(journalBytes, ++processes << 32), maintenanceTasks::add, e -> {
             throw new UncheckedIOException(e);
         });
     }
@@ -157,17 +157,17 @@ final class CrashWorkload {
     }
 
     /** The journal does what it has left to other threads. */
-    void keepUp() {
+    void runMaintenance() {
         note("upkeep");
-        for (Runnable next = upkeep.poll(); next != null; next = upkeep.poll()) {
+        for (Runnable next = maintenanceTasks.poll(); next != null; next = maintenanceTasks.poll()) {
             next.run();
         }
     }
 
     private void run(FlushTask task) {
-        Journal wanted = task.journal();
-        if (wanted != null) {
-            FlushTask.runTogether(wanted, List.of(task));
+        Journal taskJournal = task.journal();
+        if (taskJournal != null) {
+            FlushTask.runTogether(taskJournal, List.of(task));
         }
         if (task.hasRun()) {
             journaled++;
@@ -187,7 +187,7 @@ final class CrashWorkload {
     /** A truncation, and perhaps an append, overtake a flush. */
     void truncateDuringFlush(long to) throws IOException {
         FlushTask task = log().beginFlush();
-        cut(to);
+        truncateNow(to);
         newEpoch();
         if (random.nextBoolean()) {
             append(2, 300, 7);
@@ -237,8 +237,8 @@ final class CrashWorkload {
         run(task);
         log().completeFlush(task);
         settled();
-        promised = Math.max(promised, covered);
-        assertEquals(promised, log().flushedOffset());
+        durableOffset = Math.max(durableOffset, covered);
+        assertEquals(durableOffset, log().flushedOffset());
         if (checkpoint) {
             recoveryPoints.write(Map.of(NAME, log().recoveryPoint()));
         }
@@ -262,15 +262,15 @@ final class CrashWorkload {
         if (random.nextBoolean() && !log().isReadyToTruncate(to) && random.nextBoolean()) {
             flush(false, true);
         }
-        cut(to);
+        truncateNow(to);
     }
 
-    private void cut(long to) throws IOException {
+    private void truncateNow(long to) throws IOException {
         note("cut " + to);
         abandon();
-        promised = Math.min(promised, to - 2); // a batch of up to three records goes as a whole
+        durableOffset = Math.min(durableOffset, to - 2); // a batch of up to three records goes as a whole
         long end = log().truncateTo(to);
-        promised = Math.min(promised, end);
+        durableOffset = Math.min(durableOffset, end);
         forgetFrom(end);
         if (end < start) { // the batch that held the start is gone
             start = end;
@@ -297,7 +297,7 @@ final class CrashWorkload {
     void restartAt(long offset) throws IOException {
         note("restart " + offset);
         abandon();
-        promised = Long.MIN_VALUE;
+        durableOffset = Long.MIN_VALUE;
         entries = new ArrayList<>();
         start = offset;
         startMax = Math.max(startMax, offset);
@@ -320,7 +320,7 @@ final class CrashWorkload {
         log().close(true);
         Objects.requireNonNull(journal).close(true);
         settled();
-        promised = end();
+        durableOffset = end();
         recoveryPoints.write(Map.of(NAME, log().recoveryPoint()));
         CleanShutdownMarker.leave(disk, ROOT, 1);
         open();
@@ -338,7 +338,7 @@ final class CrashWorkload {
         }
         open();
         settled();
-        promised = end();
+        durableOffset = end();
         learnSequences();
         check();
     }
@@ -372,7 +372,7 @@ final class CrashWorkload {
             case 10 -> release();
             case 11 -> closeCleanlyAndReopen();
             case 12 -> kill();
-            case 13, 14 -> keepUp();
+            case 13, 14 -> runMaintenance();
             case 15, 16 -> appendOneByOne(1 + random.nextInt(8), random.nextInt(600));
             case 17 -> {
                 if (end() > start + 1) {
@@ -401,7 +401,7 @@ final class CrashWorkload {
         // An empty log may still have what was deleted before the truncation.
         boolean cameBack = old != null && (records.isEmpty() || !isPartOf(entries, records));
         List<Entry> history = old != null && cameBack ? old : entries;
-        assertTrue(recoveredEnd >= promised, () -> "flushed to " + promised + ", recovered to " + recoveredEnd);
+        assertTrue(recoveredEnd >= durableOffset, () -> "flushed to " + durableOffset + ", recovered to " + recoveredEnd);
         assertTrue(recoveredStart <= startMax, () -> "began at " + startMax + ", recovered from " + recoveredStart);
         List<Entry> kept = new ArrayList<>();
         for (Entry e : history) {
@@ -422,7 +422,7 @@ final class CrashWorkload {
             // before it came back, without its epochs.
             advanceStart(Math.min(abandonedStart, recoveredEnd));
         }
-        promised = recoveredEnd;
+        durableOffset = recoveredEnd;
         abandoned = null;
         learnSequences();
         check();

@@ -158,7 +158,7 @@ final class DumpLogTest {
     /** A compacted log has holes, which the tool remarks on, in its own as in ours. */
     @Test
     void itAcceptsEveryFileOfACompactedLog() throws IOException {
-        CompactedWork work = new CompactedWork(new NioDisk(), root.resolve("compacted"), new SplittableRandom(77));
+        CompactionWorkload work = new CompactionWorkload(new NioDisk(), root.resolve("compacted"), new SplittableRandom(77));
         work.log().open();
         for (int step = 0; step < 500; step++) {
             work.step();

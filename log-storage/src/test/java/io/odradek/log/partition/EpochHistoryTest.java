@@ -32,7 +32,7 @@ final class EpochHistoryTest {
     }
 
     @Test
-    void anEpochWithoutBatchesGivesWayToOneThatHasThem() {
+    void anEpochWithoutBatchesIsReplacedByOneThatHasThem() {
         EpochHistory h = history();
         h.assign(9, 30);
         assertTrue(h.mayFollow(8, 30));

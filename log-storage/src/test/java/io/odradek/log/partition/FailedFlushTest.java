@@ -30,7 +30,7 @@ final class FailedFlushTest {
         file.write(ByteBuffer.wrap(contents()), 0);
         disk.failNext(SimDisk.Operation.SYNC, 1);
         assertThrows(IOException.class, file::sync);
-        FailedFlushMarker.leave(disk, DIRECTORY);
+        FailedFlushMarker.create(disk, DIRECTORY);
         disk.kill();
         return disk;
     }
@@ -41,7 +41,7 @@ final class FailedFlushTest {
         return bytes;
     }
 
-    private static boolean isWhole(SimDisk disk) throws IOException {
+    private static boolean isIntact(SimDisk disk) throws IOException {
         ByteBuffer read = ByteBuffer.allocate(BYTES + 1);
         try (DiskFile file = disk.open(SEGMENT, Disk.Mode.READ)) {
             file.read(read, 0);
@@ -50,19 +50,19 @@ final class FailedFlushTest {
     }
 
     @Test
-    void whatIsHealedSurvivesAPowerCut() throws IOException {
+    void rewrittenSegmentsSurviveAPowerLoss() throws IOException {
         for (long seed = 0; seed < 50; seed++) {
             SimDisk disk = afterAFailedSync(seed);
-            assertTrue(FailedFlushMarker.isIn(disk, DIRECTORY));
-            FailedFlushMarker.heal(disk, PARTITION, 0);
+            assertTrue(FailedFlushMarker.exists(disk, DIRECTORY));
+            FailedFlushMarker.rewriteUnflushed(disk, PARTITION, 0);
             FailedFlushMarker.remove(disk, DIRECTORY);
             disk.crash();
-            assertTrue(isWhole(disk), "seed " + seed);
+            assertTrue(isIntact(disk), "seed " + seed);
         }
     }
 
     @Test
-    void anotherSyncAloneHealsNothing() throws IOException {
+    void anotherSyncAloneDoesNotMakeTheDataDurable() throws IOException {
         int lost = 0;
         for (long seed = 0; seed < 50; seed++) {
             SimDisk disk = afterAFailedSync(seed);
@@ -70,29 +70,29 @@ final class FailedFlushTest {
                 file.sync();
             }
             disk.crash();
-            lost += isWhole(disk) ? 0 : 1;
+            lost += isIntact(disk) ? 0 : 1;
         }
         assertTrue(lost > 0, "the simulated disk forgives failed syncs");
     }
 
     @Test
-    void theMarkerGoesWithThePageCache() throws IOException {
+    void theMarkerMayBeLostWithThePageCache() throws IOException {
         int gone = 0;
         for (long seed = 0; seed < 50; seed++) {
             SimDisk disk = afterAFailedSync(seed);
             disk.crash();
-            gone += FailedFlushMarker.isIn(disk, DIRECTORY) ? 0 : 1;
+            gone += FailedFlushMarker.exists(disk, DIRECTORY) ? 0 : 1;
         }
         assertTrue(gone > 0);
     }
 
     @Test
-    void segmentsBelowTheRecoveryPointAreLeftAlone() throws IOException {
+    void segmentsBelowTheRecoveryPointAreNotRewritten() throws IOException {
         SimDisk disk = afterAFailedSync(1);
         disk.open(PARTITION.resolve("00000000000000000500.log"), Disk.Mode.CREATE)
                 .close();
         long writes = disk.operations(SimDisk.Operation.WRITE);
-        FailedFlushMarker.heal(disk, PARTITION, 500);
+        FailedFlushMarker.rewriteUnflushed(disk, PARTITION, 500);
         assertEquals(writes, disk.operations(SimDisk.Operation.WRITE));
     }
 }

@@ -35,7 +35,7 @@ final class JournalTest {
     private static final int LARGE = 16 << 20;
 
     private final SimDisk sim = new SimDisk(new SplittableRandom(1));
-    private final Deque<Runnable> upkeep = new ArrayDeque<>();
+    private final Deque<Runnable> maintenanceTasks = new ArrayDeque<>();
     private final List<IOException> failures = new ArrayList<>();
     private final List<PartitionLog> logs = new ArrayList<>();
     private Disk disk = sim;
@@ -45,24 +45,24 @@ final class JournalTest {
 
     /** A process begins, and opens so many logs. */
     private void start(int count, int journalBytes) throws IOException {
-        upkeep.clear();
+        maintenanceTasks.clear();
         logs.clear();
         journal = new Journal(disk, root);
         for (int i = 0; i < count; i++) {
             logs.add(PartitionLog.open(disk, root.resolve("t-" + i), LogConfig.DEFAULT, OpenInfo.UNKNOWN, journal, 0));
         }
-        journal.begin(new JournalConfig(journalBytes, ++processes << 32), upkeep::add, failures::add);
+        journal.begin(new JournalConfig(journalBytes, ++processes << 32), maintenanceTasks::add, failures::add);
     }
 
     /** The same; each has one record, and a ticket. */
     private void startWritten(int count, int journalBytes) throws IOException {
         start(count, journalBytes);
         assertEquals(0, appendToAll(10));
-        keepUp();
+        runMaintenance();
     }
 
-    private void keepUp() {
-        for (Runnable next = upkeep.poll(); next != null; next = upkeep.poll()) {
+    private void runMaintenance() {
+        for (Runnable next = maintenanceTasks.poll(); next != null; next = maintenanceTasks.poll()) {
             next.run();
         }
     }
@@ -114,7 +114,7 @@ final class JournalTest {
         return SegmentFiles.of(root.resolve("t-" + log), 0, SegmentFiles.LOG);
     }
 
-    private void cut(Path file, long size) throws IOException {
+    private void truncate(Path file, long size) throws IOException {
         try (DiskFile open = disk.open(file, Disk.Mode.READ_WRITE)) {
             open.truncate(size);
         }
@@ -170,14 +170,14 @@ final class JournalTest {
     }
 
     @Test
-    void segmentsAreSyncedBeforeTheirEntriesAreWrittenOver() throws IOException {
+    void segmentsAreSyncedBeforeTheirEntriesAreOverwritten() throws IOException {
         startWritten(10, SMALL);
         assertEquals(10, appendToAll(100));
         List<PartitionLog> idle = List.copyOf(logs.subList(1, logs.size()));
         logs.removeAll(idle);
         for (int i = 0; i < 300; i++) {
             assertEquals(1, appendToAll(1000));
-            keepUp();
+            runMaintenance();
         }
         logs.addAll(idle);
         try (DiskFile file = disk.open(root.resolve(Journal.NAME), Disk.Mode.READ)) {
@@ -187,18 +187,18 @@ final class JournalTest {
     }
 
     @Test
-    void whereItHasNoRoomLogsFlushTheirOwnFilesUntilItHas() throws IOException {
+    void logsFlushTheirOwnFilesWhileTheJournalIsFull() throws IOException {
         startWritten(10, SMALL);
         for (int i = 0; i < 100; i++) {
             appendToAll(200);
-            keepUp();
+            runMaintenance();
         }
         int taken = 10;
         for (int i = 0; i < 100 && taken > 0; i++) {
             taken = appendToAll(200);
         }
         assertEquals(0, taken);
-        keepUp();
+        runMaintenance();
         assertEquals(10, appendToAll(200));
         assertAllSurvivesAPowerCut();
     }
@@ -216,7 +216,7 @@ final class JournalTest {
         startWritten(1, LARGE);
         for (int i = 0; i < 300; i++) {
             assertEquals(1, appendToAll(1000));
-            keepUp();
+            runMaintenance();
         }
         try (DiskFile file = disk.open(root.resolve(Journal.NAME), Disk.Mode.READ)) {
             assertTrue(file.size() <= (8 << 20) / 64);
@@ -224,18 +224,18 @@ final class JournalTest {
     }
 
     @Test
-    void afterASegmentsSyncHasFailedNothingIsAcknowledgedAndNothingWrittenOver() throws IOException {
+    void afterAFailedSegmentSyncNothingIsAcknowledgedOrOverwritten() throws IOException {
         startWritten(1, SMALL);
         for (int i = 0; i < 60; i++) {
             appendToAll(1500);
-            keepUp();
+            runMaintenance();
         }
-        while (upkeep.isEmpty()) {
+        while (maintenanceTasks.isEmpty()) {
             assertEquals(1, appendToAll(1500));
         }
         long acknowledged = logs.getFirst().flushedOffset();
         sim.failNext(SimDisk.Operation.SYNC, 1);
-        keepUp();
+        runMaintenance();
         assertEquals(1, failures.size());
         assertEquals(
                 LogException.Category.FAILED,
@@ -247,7 +247,7 @@ final class JournalTest {
     }
 
     @Test
-    void aNewLogGetsNothingOfAnOldOneOfItsName() throws IOException {
+    void aNewLogReplaysNothingOfAnOldOneWithItsName() throws IOException {
         startWritten(1, SMALL);
         assertEquals(1, appendToAll(10));
         logs.removeFirst().delete();
@@ -258,7 +258,7 @@ final class JournalTest {
     }
 
     @Test
-    void whatAVersionWithoutJournalWroteSinceStaysAsItIs() throws IOException {
+    void recordsWrittenByAReleaseWithoutJournalAreKept() throws IOException {
         startWritten(1, SMALL);
         for (int i = 0; i < 5; i++) {
             assertEquals(1, appendToAll(100));
@@ -274,7 +274,7 @@ final class JournalTest {
     }
 
     @Test
-    void aDamagedEntryEndsWhatIsReplayed() throws IOException {
+    void aCorruptEntryEndsTheReplay() throws IOException {
         startWritten(1, SMALL);
         long first = logs.getFirst().sizeInBytes();
         for (int i = 0; i < 3; i++) {
@@ -282,7 +282,7 @@ final class JournalTest {
         }
         List<String> written = records().getFirst();
         sim.kill();
-        cut(segment(0), first);
+        truncate(segment(0), first);
         try (DiskFile file = disk.open(root.resolve(Journal.NAME), Disk.Mode.READ_WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {'?'}), 1500);
         }
@@ -308,7 +308,7 @@ final class JournalTest {
     }
 
     @Test
-    void aCleanCloseSyncsWhatWasPutDownBeforeAndNothingElse() throws IOException {
+    void aCleanCloseSyncsOnlyTheLogsThatWereClosedUncleanly() throws IOException {
         startWritten(20, LARGE);
         assertEquals(20, appendToAll(10));
         List<List<String>> written = records();
@@ -325,38 +325,38 @@ final class JournalTest {
     }
 
     @Test
-    void aFileSystemThatRefusesItsWritesGoesWithout() throws IOException {
+    void theJournalIsDisabledIfTheFileSystemRejectsItsWrites() throws IOException {
         start(1, SMALL);
         appendToAll(10);
         sim.failNext(SimDisk.Operation.WRITE, 1);
-        keepUp();
+        runMaintenance();
         assertEquals(0, appendToAll(10));
         assertEquals(List.of(), failures);
         assertAllSurvivesAPowerCut();
     }
 
     @Test
-    void withoutBytesThereIsNone() throws IOException {
+    void aSizeOfZeroDisablesTheJournal() throws IOException {
         startWritten(1, 0);
         assertNull(append(logs.getFirst(), 10).journal());
         assertFalse(JournalTicket.isIn(disk, root.resolve("t-0")));
     }
 
     @Test
-    void theRealDiskGivesBackWhatSegmentsLost(@TempDir Path folder) throws IOException {
+    void lostSegmentBytesAreRestoredOnTheRealDisk(@TempDir Path directory) throws IOException {
         disk = new NioDisk();
-        root = folder;
+        root = directory;
         startWritten(3, LARGE);
         long first = logs.getFirst().sizeInBytes();
         var random = new SplittableRandom(1);
         for (int i = 0; i < 30; i++) {
             assertEquals(3, appendToAll(random.nextInt(i % 3 == 0 ? 120_000 : 3000)));
-            keepUp();
+            runMaintenance();
         }
         List<List<String>> written = records();
         for (int i = 0; i < logs.size(); i++) {
             logs.get(i).close(false);
-            cut(segment(i), first + i * 1000L);
+            truncate(segment(i), first + i * 1000L);
         }
         journal.close(false);
         start(3, LARGE);

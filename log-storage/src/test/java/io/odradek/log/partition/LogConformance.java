@@ -71,13 +71,13 @@ abstract class LogConformance {
     }
 
     static int retained(PartitionLog log, Retention retention, long watermark, long nowMs) throws IOException {
-        SegmentDeletion deletion = log.advanceLogStart(log.startUnder(retention, watermark, nowMs), nowMs);
+        SegmentDeletion deletion = log.advanceLogStart(log.retentionStartOffset(retention, watermark, nowMs), nowMs);
         deletion.run();
         return log.segmentCount();
     }
 
     @Test
-    void oldSegmentsGoByTheirYoungestRecord() throws IOException {
+    void segmentsExpireByTheirNewestRecord() throws IOException {
         PartitionLog log = fill(open(), 100, 1);
         int segments = log.segmentCount();
         long end = log.logEndOffset();
@@ -104,7 +104,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void whatIsMoreThanTheBoundGoes() throws IOException {
+    void segmentsAboveTheSizeLimitAreDeleted() throws IOException {
         PartitionLog log = fill(open(), 100, 1);
         long end = log.logEndOffset();
         long bytes = log.sizeInBytes();
@@ -118,7 +118,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void nothingBeyondTheWatermarkGoes() throws IOException {
+    void nothingAboveTheHighWatermarkIsDeleted() throws IOException {
         PartitionLog log = fill(open(), 100, 1);
         int segments = log.segmentCount();
         long second = log.segmentStarts().get(1).offset();
@@ -129,7 +129,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void aNewLogIsEmptyAndStartsWhereItIsTold() throws IOException {
+    void aNewLogIsEmptyAndStartsAtTheGivenOffset() throws IOException {
         PartitionLog log = open(new OpenInfo(false, 0, 42));
         assertEquals(42, log.logStartOffset());
         assertEquals(42, log.logEndOffset());
@@ -165,7 +165,7 @@ abstract class LogConformance {
                 } else {
                     LogSlice slice = assertInstanceOf(LogSlice.class, outcome);
                     assertEquals(4 + 2 * whole, slice.nextOffset());
-                    assertEquals(values(4, 4 + 2 * whole, 0), Batches.show(Batches.copy(slice)));
+                    assertEquals(values(4, 4 + 2 * whole, 0), Batches.render(Batches.copy(slice)));
                 }
             }
         }
@@ -183,7 +183,7 @@ abstract class LogConformance {
         long until = slice.nextOffset();
         log.advanceLogStart(150, 0).run();
         log.close(true);
-        assertEquals(values(0, until, 0), Batches.show(Batches.copy(slice)));
+        assertEquals(values(0, until, 0), Batches.render(Batches.copy(slice)));
     }
 
     @Test
@@ -208,7 +208,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void aKilledProcessLosesNothingThatTheSystemHas() throws IOException {
+    void aKilledProcessLosesNothingThatIsInThePageCache() throws IOException {
         PartitionLog log = fill(open(), 20, 1);
         log.close(false);
         log = open();
@@ -333,7 +333,7 @@ abstract class LogConformance {
 
     /** Compaction may have taken the records that would tell of a producer, too. */
     @Test
-    void truncationToTheStartOfASegmentKeepsWhatIsKnownOfProducersThere() throws IOException {
+    void truncationToTheStartOfASegmentKeepsItsProducerSnapshot() throws IOException {
         PartitionLog log = fill(open(), 100, 0);
         long lastSegment = disk().list(directory()).stream()
                 .flatMapToLong(f -> SegmentFiles.offset(f, SegmentFiles.LOG).stream())
@@ -365,7 +365,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void everyTruncationPointLeavesALogThatGoesOn() throws IOException {
+    void everyTruncationPointLeavesAUsableLog() throws IOException {
         PartitionLog log = fill(open(), 60, 0);
         for (int to = 119; to >= 0; to--) {
             long end = log.truncateTo(to);
@@ -379,7 +379,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void aFullyTruncatedLogStartsAnew() throws IOException {
+    void aFullyTruncatedLogRestartsAtTheGivenOffset() throws IOException {
         PartitionLog log = fill(open(), 50, 1);
         log.truncateFullyAndStartAt(1000);
         assertEquals(1000, log.logStartOffset());
@@ -395,7 +395,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void theStartAdvancesAndOldSegmentsGo() throws IOException {
+    void advancingTheStartDeletesOldSegments() throws IOException {
         PartitionLog log = fill(fill(open(), 50, 1), 50, 2);
         int segments = log.segmentCount();
         log.advanceLogStart(120, 0).run();
@@ -416,7 +416,7 @@ abstract class LogConformance {
 
     /** Its first records were lost with another leader: they must not be called duplicates. */
     @Test
-    void whatAProducerSentBeforeItWasKnownHereIsNotTakenForWritten() throws IOException {
+    void sequencesFromBeforeAProducerWasKnownAreNotDuplicates() throws IOException {
         PartitionLog log = open();
         log.appendAsLeader(Batches.from(9, 0, 5, "later"), 0, 0);
         assertRejected(RejectReason.OUT_OF_ORDER_SEQUENCE, log.appendAsLeader(Batches.from(9, 0, 0, "a", "b"), 0, 0));
@@ -424,7 +424,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void aRepeatedBatchIsAnsweredWithItsFirstOffset() throws IOException {
+    void aRetriedBatchReturnsItsOriginalOffset() throws IOException {
         PartitionLog log = open();
         for (int i = 0; i < 7; i++) {
             log.appendAsLeader(Batches.from(9, 0, 2 * i, "a", "b"), 0, 0);
@@ -477,7 +477,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void aProducerThatWasForgottenAndBeganAnewIsNotTakenForOneThatRepeats() throws IOException {
+    void anExpiredProducerThatRestartsItsSequenceIsNotADuplicate() throws IOException {
         PartitionLog log = open();
         for (int i = 0; i < 3; i++) {
             log.appendAsLeader(Batches.from(9, 0, i, "old" + i), 0, 0);
@@ -548,7 +548,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void aFlushThatATruncationOvertookPromisesNothing() throws IOException {
+    void aFlushOvertakenByATruncationDoesNotAdvanceTheFlushedOffset() throws IOException {
         PartitionLog log = fill(open(), 3, 0);
         FlushTask task = log.beginCheckpoint();
         log.truncateTo(2);
@@ -579,7 +579,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void releasedHandlesComeBack() throws IOException {
+    void releasedHandlesAreReopened() throws IOException {
         PartitionLog log = fill(open(), 60, 0);
         Batches.readAll(log, 0);
         log.releaseHandles();
@@ -592,7 +592,7 @@ abstract class LogConformance {
     }
 
     @Test
-    void aClosedLogSaysSo() throws IOException {
+    void aClosedLogRejectsAppends() throws IOException {
         PartitionLog log = open();
         log.close(true);
         log.close(true);

@@ -106,7 +106,7 @@ final class LogIntegrityTest {
     }
 
     @Test
-    void retentionIsNoDamageThoughACrashLosesItsCheckpoint() throws IOException {
+    void retentionIsNotMistakenForLossIfACrashLosesItsCheckpoint() throws IOException {
         long start = bases().get(2) + 2;
         open(CLEAN).advanceLogStart(start, 0).run();
         disk.crash();

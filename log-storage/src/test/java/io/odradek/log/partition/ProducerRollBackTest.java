@@ -45,30 +45,30 @@ final class ProducerRollBackTest {
         boolean[] open = new boolean[PRODUCERS];
         long offset = 0;
         while (log.size() < batches) {
-            int who = random.nextInt(PRODUCERS);
+            int producer = random.nextInt(PRODUCERS);
             ByteBuffer batch;
             @Nullable TransactionMarker marker = null;
-            if (open[who] && random.nextInt(6) == 0) {
+            if (open[producer] && random.nextInt(6) == 0) {
                 marker = new TransactionMarker(random.nextBoolean(), 1);
-                batch = marker.batch(who, (short) epochs[who], 1);
-                open[who] = false;
+                batch = marker.batch(producer, (short) epochs[producer], 1);
+                open[producer] = false;
             } else {
-                if (!open[who] && random.nextInt(10) == 0) {
-                    epochs[who]++;
-                    sequences[who] = 0;
+                if (!open[producer] && random.nextInt(10) == 0) {
+                    epochs[producer]++;
+                    sequences[producer] = 0;
                 }
                 var builder = Batches.builder(1, random.nextBoolean() ? new String[] {"a"} : new String[] {"a", "b"})
-                        .producer(who, (short) epochs[who], sequences[who]);
+                        .producer(producer, (short) epochs[producer], sequences[producer]);
                 // The third takes part in transactions.
-                if (who == PRODUCERS - 1) {
+                if (producer == PRODUCERS - 1) {
                     builder.transactional();
-                    open[who] = true;
+                    open[producer] = true;
                 }
                 batch = builder.build();
             }
             batch.putLong(0, offset);
             int records = new RecordBatchView().wrap(batch, 0).lastOffsetDelta() + 1;
-            sequences[who] += marker == null ? records : 0;
+            sequences[producer] += marker == null ? records : 0;
             offset += records;
             log.add(new Written(batch, marker));
         }
@@ -83,7 +83,7 @@ final class ProducerRollBackTest {
 
     private static void show(List<Written> log, ProducerStateTable table) {
         for (Written written : log) {
-            ProducerReplay.show(table, new RecordBatchView().wrap(written.batch, 0), written.marker, 1);
+            ProducerReplay.apply(table, new RecordBatchView().wrap(written.batch, 0), written.marker, 1);
         }
     }
 

@@ -25,14 +25,14 @@ final class RepairTest {
     private static final int BATCHES = 60;
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
-    private final PartitionLog damaged;
-    private final PartitionLog sound;
+    private final PartitionLog corrupt;
+    private final PartitionLog healthy;
     private final Path closed = SegmentFiles.of(DIRECTORY, 0, SegmentFiles.LOG);
 
     RepairTest() throws IOException {
-        damaged = filled(disk);
-        sound = filled(new SimDisk(new SplittableRandom(2)));
-        assertTrue(damaged.segmentCount() > 2, "one closed segment at least");
+        corrupt = filled(disk);
+        healthy = filled(new SimDisk(new SplittableRandom(2)));
+        assertTrue(corrupt.segmentCount() > 2, "one closed segment at least");
     }
 
     private static PartitionLog filled(SimDisk on) throws IOException {
@@ -43,9 +43,9 @@ final class RepairTest {
     }
 
     private Path active() {
-        long base = damaged.segmentEnd(0);
-        while (damaged.segmentEnd(base) < damaged.logEndOffset()) {
-            base = damaged.segmentEnd(base);
+        long base = corrupt.segmentEnd(0);
+        while (corrupt.segmentEnd(base) < corrupt.logEndOffset()) {
+            base = corrupt.segmentEnd(base);
         }
         return SegmentFiles.of(DIRECTORY, base, SegmentFiles.LOG);
     }
@@ -74,24 +74,24 @@ final class RepairTest {
     }
 
     private HeldSegment hold(long offset) throws IOException {
-        return Objects.requireNonNull(damaged.hold(offset, damaged.logEndOffset()));
+        return Objects.requireNonNull(corrupt.hold(offset, corrupt.logEndOffset()));
     }
 
     /** Repairs as a broker does: asks for more while it is told to. */
-    private HeldSegment.Mending mend(HeldSegment held, SegmentDamage damage, int answerBytes) throws IOException {
+    private HeldSegment.Mending repair(HeldSegment held, SegmentDamage corruption, int responseBytes) throws IOException {
         ByteBuffer given = ByteBuffer.allocate(1 << 16);
-        long next = damage.repairOffset();
+        long next = corruption.repairOffset();
         while (true) {
-            given.put(bytes(sound, next, answerBytes));
-            HeldSegment.Mending mending = held.mend(damage, given.duplicate().flip());
-            if (!(mending instanceof HeldSegment.Mending.NeedsMore(long from))) {
-                return mending;
+            given.put(bytes(healthy, next, responseBytes));
+            HeldSegment.Mending result = held.repair(corruption, given.duplicate().flip());
+            if (!(result instanceof HeldSegment.Mending.NeedsMore(long from))) {
+                return result;
             }
             next = from;
         }
     }
 
-    private void everyBitIsNoticedAndMended(Path path) throws IOException {
+    private void everyFlippedBitIsDetectedAndRepaired(Path path) throws IOException {
         byte[] original = content(path);
         long base = SegmentFiles.offset(path, SegmentFiles.LOG).orElseThrow();
         SplittableRandom random = new SplittableRandom(11);
@@ -100,67 +100,67 @@ final class RepairTest {
             long bit = i < 61 * 8 ? i : random.nextLong(original.length * 8L);
             disk.flipBit(path, bit);
             try (HeldSegment held = hold(base)) {
-                SegmentDamage damage = held.damage();
-                assertNotNull(damage, "bit " + bit);
+                SegmentDamage corruption = held.findCorruption();
+                assertNotNull(corruption, "bit " + bit);
                 assertInstanceOf(
-                        HeldSegment.Mending.Done.class, mend(held, damage, random.nextInt(1, 3000)), "bit " + bit);
-                assertNull(held.damage(), "bit " + bit);
+                        HeldSegment.Mending.Done.class, repair(held, corruption, random.nextInt(1, 3000)), "bit " + bit);
+                assertNull(held.findCorruption(), "bit " + bit);
             }
             assertArrayEquals(original, content(path), "bit " + bit);
         }
     }
 
     @Test
-    void everyBitOfAClosedSegmentIsNoticedAndMended() throws IOException {
-        everyBitIsNoticedAndMended(closed);
+    void everyFlippedBitOfASealedSegmentIsDetectedAndRepaired() throws IOException {
+        everyFlippedBitIsDetectedAndRepaired(closed);
     }
 
     @Test
-    void everyBitOfTheActiveSegmentIsNoticedAndMended() throws IOException {
-        everyBitIsNoticedAndMended(active());
+    void everyFlippedBitOfTheActiveSegmentIsDetectedAndRepaired() throws IOException {
+        everyFlippedBitIsDetectedAndRepaired(active());
     }
 
     @Test
-    void aSliceTellsHowMuchOfItIsSound() throws IOException {
+    void aSliceReportsItsValidPrefix() throws IOException {
         int size = content(closed).length;
-        int batch = bytes(damaged, 0, 1).limit();
-        try (LogSlice slice = (LogSlice) damaged.read(0, 1 << 20, damaged.logEndOffset(), true)) {
-            assertEquals(slice.sizeInBytes(), slice.soundBytes());
+        int batch = bytes(corrupt, 0, 1).limit();
+        try (LogSlice slice = (LogSlice) corrupt.read(0, 1 << 20, corrupt.logEndOffset(), true)) {
+            assertEquals(slice.sizeInBytes(), slice.validBytes());
             assertEquals(size, slice.sizeInBytes());
             disk.flipBit(closed, (batch + 70L) * 8);
-            assertEquals(batch, slice.soundBytes(), "the first batch is what was written");
+            assertEquals(batch, slice.validBytes(), "the first batch is what was written");
             disk.flipBit(closed, 70L * 8);
-            assertEquals(0, slice.soundBytes());
+            assertEquals(0, slice.validBytes());
         }
     }
 
     @Test
-    void aLostPageIsMendedAlthoughSeveralBatchesLieInIt() throws IOException {
+    void aLostPageWithSeveralBatchesIsRepaired() throws IOException {
         byte[] original = content(closed);
-        int batch = bytes(damaged, 0, 1).limit();
+        int batch = bytes(corrupt, 0, 1).limit();
         write(closed, batch + 10, new byte[3 * batch]);
         try (HeldSegment held = hold(0)) {
-            SegmentDamage damage = Objects.requireNonNull(held.damage());
-            assertEquals(batch, damage.position());
-            assertEquals(2, damage.offset());
-            assertEquals(0, damage.repairPosition());
-            assertInstanceOf(HeldSegment.Mending.Done.class, mend(held, damage, 1));
-            assertNull(held.damage());
+            SegmentDamage corruption = Objects.requireNonNull(held.findCorruption());
+            assertEquals(batch, corruption.position());
+            assertEquals(2, corruption.offset());
+            assertEquals(0, corruption.repairPosition());
+            assertInstanceOf(HeldSegment.Mending.Done.class, repair(held, corruption, 1));
+            assertNull(held.findCorruption());
         }
         assertArrayEquals(original, content(closed));
     }
 
     @Test
-    void damageInTwoPlacesIsMendedOneAfterTheOther() throws IOException {
+    void twoCorruptionsAreRepairedOneAfterTheOther() throws IOException {
         byte[] original = content(closed);
         disk.flipBit(closed, 65 * 8);
         disk.flipBit(closed, (original.length - 3L) * 8);
         try (HeldSegment held = hold(0)) {
-            mend(held, Objects.requireNonNull(held.damage()), 1 << 16);
-            SegmentDamage second = Objects.requireNonNull(held.damage());
+            repair(held, Objects.requireNonNull(held.findCorruption()), 1 << 16);
+            SegmentDamage second = Objects.requireNonNull(held.findCorruption());
             assertTrue(second.position() > 0);
-            mend(held, second, 1 << 16);
-            assertNull(held.damage());
+            repair(held, second, 1 << 16);
+            assertNull(held.findCorruption());
         }
         assertArrayEquals(original, content(closed));
     }
@@ -170,23 +170,23 @@ final class RepairTest {
         disk.flipBit(closed, 65 * 8);
         byte[] before = content(closed);
         try (HeldSegment held = hold(0)) {
-            SegmentDamage damage = Objects.requireNonNull(held.damage());
-            ByteBuffer other = bytes(sound, 0, 1 << 20);
+            SegmentDamage corruption = Objects.requireNonNull(held.findCorruption());
+            ByteBuffer other = bytes(healthy, 0, 1 << 20);
             other.put(70, (byte) ~other.get(70));
-            assertInstanceOf(HeldSegment.Mending.Differs.class, held.mend(damage, other), "not sound itself");
-            ByteBuffer later = bytes(sound, 30, 1 << 20);
-            assertFalse(held.mend(damage, later) instanceof HeldSegment.Mending.Done);
+            assertInstanceOf(HeldSegment.Mending.Differs.class, held.repair(corruption, other), "not sound itself");
+            ByteBuffer later = bytes(healthy, 30, 1 << 20);
+            assertFalse(held.repair(corruption, later) instanceof HeldSegment.Mending.Done);
         }
         assertArrayEquals(before, content(closed));
     }
 
     @Test
-    void whatIsNotCommittedIsNotLookedAt() throws IOException {
+    void uncommittedBatchesAreNotChecked() throws IOException {
         disk.flipBit(active(), 65 * 8);
         long base = SegmentFiles.offset(active(), SegmentFiles.LOG).orElseThrow();
-        assertNull(damaged.hold(base, base));
-        try (HeldSegment held = Objects.requireNonNull(damaged.hold(0, 2))) {
-            assertNull(held.damage());
+        assertNull(corrupt.hold(base, base));
+        try (HeldSegment held = Objects.requireNonNull(corrupt.hold(0, 2))) {
+            assertNull(held.findCorruption());
         }
     }
 }

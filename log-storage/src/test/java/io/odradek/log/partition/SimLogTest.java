@@ -35,7 +35,7 @@ final class SimLogTest extends LogConformance {
     }
 
     @Test
-    void aReaderWhoGoesOnDoesNotSearchTheWholeIndexAgain() throws IOException {
+    void aSequentialReaderDoesNotSearchTheWholeIndexAgain() throws IOException {
         int batches = 3_000; // Each has an entry: a dozen pages.
         PartitionLog log = PartitionLog.open(disk, directory(), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
         String value = "v".repeat(LogConfig.DEFAULT.indexIntervalBytes());
@@ -64,7 +64,7 @@ final class SimLogTest extends LogConformance {
     }
 
     @Test
-    void aFlushWithoutRoomForTheEpochsIsMadeUpForOnceThereIsRoom() throws IOException {
+    void aFlushThatCannotWriteTheEpochsIsRetriedOnceThereIsSpace() throws IOException {
         PartitionLog log = fill(open(), 60, 3);
         long end = log.logEndOffset();
         disk.capacity(disk.usedBytes());
@@ -84,7 +84,7 @@ final class SimLogTest extends LogConformance {
     }
 
     @Test
-    void whatLeavesHalfABatchBehindIsTheFailureThatIsTold() throws IOException {
+    void theFailureToRemoveAPartialBatchIsTheOneReported() throws IOException {
         PartitionLog log = fill(open(), 3, 3);
         disk.capacity(disk.usedBytes());
         disk.failNext(SimDisk.Operation.TRUNCATE, 1);
@@ -96,7 +96,7 @@ final class SimLogTest extends LogConformance {
     /** Whoever hosts the log asks until its directory is out of service. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLogWhoseTruncationFailedStillSaysWhereItEnds(boolean wholly) throws IOException {
+    void aLogWhoseTruncationFailedStillReportsItsEndOffset(boolean fully) throws IOException {
         int failures = 0;
         for (boolean failed = true; failed; failures++) {
             PartitionLog log = fill(open(), 60, 3);
@@ -108,7 +108,7 @@ final class SimLogTest extends LogConformance {
             disk.failAtOperation(disk.operations() + 1 + failures);
             failed = false;
             try {
-                if (wholly) {
+                if (fully) {
                     log.truncateFullyAndStartAt(end + 5);
                 } else {
                     log.truncateTo(start + 1);
@@ -125,35 +125,35 @@ final class SimLogTest extends LogConformance {
 
     /** A coordinator that was loading once told nobody that the disk had failed under it. */
     @Test
-    void aLogThatFailsForGoodTellsSoOnceWhoeverMeetsIt() throws IOException {
+    void aPermanentFailureNotifiesTheListenerOnce() throws IOException {
         PartitionLog log = fill(open(), 60, 3);
         long start = log.logStartOffset();
         long end = log.logEndOffset();
         flush(log);
         log.close(true);
         log = open(new OpenInfo(true, end, start));
-        List<LogException> told = new ArrayList<>();
-        log.whenUnusable(told::add);
+        List<LogException> reported = new ArrayList<>();
+        log.whenUnusable(reported::add);
         disk.failNext(SimDisk.Operation.OPEN, 1);
         PartitionLog failing = log;
         LogException first = assertThrows(LogException.class, () -> failing.read(start, 1000, end, true));
         assertThrows(LogException.class, () -> failing.read(start, 1000, end, true));
-        assertEquals(List.of(first), told);
+        assertEquals(List.of(first), reported);
         log.close(false);
     }
 
     /** As an operator does when the disk is full, whether the log has one segment or several. */
     @ParameterizedTest
     @ValueSource(ints = {8, 60})
-    void deletingAllRecordsMakesRoomOnAFullDisk(int batches) throws IOException {
+    void deletingAllRecordsFreesSpaceOnAFullDisk(int batches) throws IOException {
         PartitionLog log = fill(open(), batches, 3);
         flush(log);
         assertEquals(batches > 10, log.segmentCount() > 1);
         disk.capacity(disk.usedBytes());
-        makeRoom(log);
+        freeSpace(log);
     }
 
-    private void makeRoom(PartitionLog log) throws IOException {
+    private void freeSpace(PartitionLog log) throws IOException {
         long end = log.logEndOffset();
         long used = disk.usedBytes();
         log.advanceLogStart(end, 0).run();
@@ -168,7 +168,7 @@ final class SimLogTest extends LogConformance {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 60})
-    void aLogOpensOnAFullDiskSoThatRoomCanBeMade(int batches) throws IOException {
+    void aLogOpensOnAFullDiskSoThatSpaceCanBeFreed(int batches) throws IOException {
         PartitionLog log = fill(open(), batches, 3);
         long end = log.logEndOffset();
         flush(log);
@@ -177,7 +177,7 @@ final class SimLogTest extends LogConformance {
         log = open();
         assertEquals(end, log.logEndOffset());
         assertEquals(end, log.flushedOffset());
-        makeRoom(log);
+        freeSpace(log);
         log = open(new OpenInfo(true, end, end));
         assertEquals(end, log.logStartOffset());
         log.close(true);
@@ -185,7 +185,7 @@ final class SimLogTest extends LogConformance {
 
     /** A thousand logs are truncated at once when a leader changes, by one thread. */
     @Test
-    void aTruncationWaitsForNoDiskButAnAppendWouldUnlessAFlushCameFirst() throws IOException {
+    void aTruncationDoesNotFsyncButTheNextAppendDoesUnlessFlushed() throws IOException {
         PartitionLog log = fill(open(), 10, 3);
         flush(log);
         long syncs = disk.operations(SimDisk.Operation.SYNC);
@@ -210,7 +210,7 @@ final class SimLogTest extends LogConformance {
 
     /** What vouches for the later segments must be gone for good before they are. */
     @Test
-    void aTruncationOfWholeSegmentsWaitsForNoDiskIfItWasPreparedAndFlushed() throws IOException {
+    void aPreparedAndFlushedTruncationOfWholeSegmentsDoesNotFsync() throws IOException {
         PartitionLog log = fill(open(), 60, 3);
         flush(log);
         assertTrue(log.segmentCount() > 2);
@@ -245,7 +245,7 @@ final class SimLogTest extends LogConformance {
 
     /** As on a new disk, when the leader's log begins later. */
     @Test
-    void anEmptyLogStartsElsewhereWithoutWaitingForTheDisk() throws IOException {
+    void anEmptyLogMovesItsStartWithoutAnFsync() throws IOException {
         PartitionLog log = open();
         long names = disk.operations(SimDisk.Operation.SYNC_DIRECTORY);
         log.truncateFullyAndStartAt(1000);

@@ -48,7 +48,7 @@ final class SmallFilesTest {
     }
 
     @Test
-    void aDamagedCheckpointIsNamed() throws IOException {
+    void aCorruptCheckpointIsReportedWithItsPath() throws IOException {
         CheckpointFile file = new CheckpointFile(disk, ROOT, "c");
         for (String bad : new String[] {"", "1\n0\n", "0\n2\na 0 5\n", "0\n1\na 0\n", "0\n1\na 0 x\n"}) {
             put("c", bad);

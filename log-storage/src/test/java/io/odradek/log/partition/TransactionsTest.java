@@ -222,7 +222,7 @@ final class TransactionsTest {
 
     /** Replay one: {@code ./test log-storage TransactionsTest -Dodradek.seed=SEED}. */
     @Test
-    void readersOfCommittedRecordsSeeThoseAndNoOthers() throws IOException {
+    void readCommittedSeesExactlyTheCommittedRecords() throws IOException {
         Long one = Long.getLong("odradek.seed");
         long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("odradek.runs", 300) : 1;

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class PropertiesFileTest {
     private static final String TEXT = "# Köln\r\nnode.id=1\r\nbroker.rack=Garderobe\r\n\r\n";
-    private static final Map<String, String> MEANT = Map.of("node.id", "1", "broker.rack", "Garderobe");
+    private static final Map<String, String> EXPECTED = Map.of("node.id", "1", "broker.rack", "Garderobe");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static Properties parse(byte[] bytes) throws IOException {
         return PropertiesFile.parse(ByteBuffer.wrap(bytes));
@@ -30,15 +30,15 @@ final class PropertiesFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void readsWhatEditorsSaveWithAndWithoutAMark(String charset) throws IOException {
-        assertEquals(MEANT, parse(TEXT.getBytes(Charset.forName(charset))));
-        assertEquals(MEANT, parse(('\uFEFF' + TEXT).getBytes(Charset.forName(charset))));
+        assertEquals(EXPECTED, parse(TEXT.getBytes(Charset.forName(charset))));
+        assertEquals(EXPECTED, parse(('\uFEFF' + TEXT).getBytes(Charset.forName(charset))));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ISO-8859-1", "windows-1251", "GBK"})
     void aCommentMayBeInAnyEncoding(String charset) throws IOException {
         String comment = "  ! Köln, Кёльн, 科隆\\\n";
-        assertEquals(MEANT, parse((comment + TEXT).getBytes(Charset.forName(charset))));
+        assertEquals(EXPECTED, parse((comment + TEXT).getBytes(Charset.forName(charset))));
     }
 
     @Test
@@ -49,7 +49,7 @@ final class PropertiesFileTest {
     }
 
     @Test
-    void nothingIsNothing() throws IOException {
+    void emptyAndMinimalFilesAreParsed() throws IOException {
         assertEquals(Map.of(), parse(new byte[0]));
         assertEquals(Map.of("a", ""), parse(new byte[] {'a'}));
     }
@@ -66,7 +66,7 @@ final class PropertiesFileTest {
     }
 
     @Test
-    void valuesMayStandElsewhere() throws IOException {
+    void configProviderReferencesAreResolved() throws IOException {
         assertEquals(
                 "/home/o$1\\/a and /home/o$1\\ ${other:HOME} ${HOME}",
                 resolved(provider("env", "EnvVar") + "x=${env:HOME}/a and ${env:HOME} ${other:HOME} ${HOME}")
@@ -75,20 +75,20 @@ final class PropertiesFileTest {
                 Map.of("x", "/home/o$1\\"),
                 resolved(provider("env", "EnvVar") + "x=${env:HOME}"),
                 "the providers' own keys have done their work");
-        Files.writeString(folder.resolve("secrets"), "password=spool\n");
+        Files.writeString(directory.resolve("secrets"), "password=spool\n");
         assertEquals(
                 "spool",
-                resolved(provider("f", "File") + "x=${f:" + folder + "/secrets:password}")
+                resolved(provider("f", "File") + "x=${f:" + directory + "/secrets:password}")
                         .getProperty("x"));
         assertEquals(
                 "password=spool\n",
-                resolved(provider("d", "Directory") + "x=${d:" + folder + ":secrets}")
+                resolved(provider("d", "Directory") + "x=${d:" + directory + ":secrets}")
                         .getProperty("x"));
         assertEquals("${env:HOME}", resolved("x=${env:HOME}").getProperty("x"));
     }
 
     @Test
-    void whatIsNotThereIsNamed() {
+    void anUnresolvableReferenceIsNamed() {
         assertEquals(
                 "x refers to ${env:HOUSE}, but the environment has no HOUSE",
                 refusal(provider("env", "EnvVar") + "x=${env:HOUSE}"));

@@ -50,18 +50,18 @@ public final class RaftCore {
     public record FollowerView(
             int id, UUID directoryId, boolean voter, long matchIndex, long heardAgoNanos, long caughtUpAgoNanos) {}
 
-    private final CoreState state;
-    private final Following following;
-    private final Replication replication;
-    private final Election election;
-    private final SnapshotSending sending;
-    private final SnapshotReceiving receiving;
-    private final Transfer transfer;
-    private final Reads reads;
-    private final Membership membership;
-    private final Naming naming;
-    private final Seeking seeking;
-    private final Followers followers;
+    private final RaftState state;
+    private final FollowerReplication followerReplication;
+    private final LeaderReplication replication;
+    private final LeaderElection election;
+    private final SnapshotSender sending;
+    private final SnapshotReceiver receiving;
+    private final LeadershipTransfer transfer;
+    private final LinearizableReads reads;
+    private final VoterReconfiguration reconfiguration;
+    private final VoterDirectoryBinding directoryBinding;
+    private final LeaderDiscovery discovery;
+    private final FollowerTracker followers;
 
     /**
      * @param bootstrap see {@link io.odradek.raft.RaftTransport#bootstrap}
@@ -74,18 +74,18 @@ public final class RaftCore {
             Set<Integer> bootstrap,
             Set<Flaw> flaws,
             long nowNanos) {
-        this.state = new CoreState(config, recovered, random, flaws);
-        this.followers = new Followers(state);
-        this.sending = new SnapshotSending(state);
-        this.receiving = new SnapshotReceiving(state);
-        this.replication = new Replication(state, followers, sending);
-        this.following = new Following(state);
-        this.seeking = new Seeking(state, replication, bootstrap);
-        this.election = new Election(state, replication, seeking);
-        this.transfer = new Transfer(state);
-        this.membership = new Membership(state, followers, replication, transfer);
-        this.naming = new Naming(state, replication);
-        this.reads = new Reads(state, replication);
+        this.state = new RaftState(config, recovered, random, flaws);
+        this.followers = new FollowerTracker(state);
+        this.sending = new SnapshotSender(state);
+        this.receiving = new SnapshotReceiver(state);
+        this.replication = new LeaderReplication(state, followers, sending);
+        this.followerReplication = new FollowerReplication(state);
+        this.discovery = new LeaderDiscovery(state, replication, bootstrap);
+        this.election = new LeaderElection(state, replication, discovery);
+        this.transfer = new LeadershipTransfer(state);
+        this.reconfiguration = new VoterReconfiguration(state, followers, replication, transfer);
+        this.directoryBinding = new VoterDirectoryBinding(state, replication);
+        this.reads = new LinearizableReads(state, replication);
         state.beginStep(nowNanos, output -> {});
         election.start();
     }
@@ -120,24 +120,24 @@ public final class RaftCore {
             case Input.SnapshotTaken taken -> receiving.onTaken(taken);
             case Input.SnapshotReceived(long index, int term, VoterSet voters) ->
                 receiving.onReceived(index, term, voters);
-            case Input.SnapshotDamaged _ -> receiving.onDamaged();
+            case Input.SnapshotDamaged _ -> receiving.onCorrupt();
             case Input.Connected(int peer) -> connected(peer);
             case Input.Disconnected(int peer) -> disconnected(peer);
             case Input.TransferLeadership() -> transfer.begin();
             case Input.Read(long id) -> reads.begin(id);
-            case Input.ChangeVoters(long id, VoterChange change) -> membership.begin(id, change);
+            case Input.ChangeVoters(long id, VoterChange change) -> reconfiguration.begin(id, change);
         }
-        membership.settle();
-        naming.settle();
+        reconfiguration.afterStep();
+        directoryBinding.afterStep();
     }
 
     private void tick() {
-        long beat = state.leadership == null ? 0 : state.leadership.nextHeartbeatNanos;
+        long heartbeatNanos = state.leadership == null ? 0 : state.leadership.nextHeartbeatNanos;
         replication.tick();
         transfer.tick();
-        transfer.leaveHungDisk();
-        if (state.leadership != null && state.leadership.nextHeartbeatNanos != beat) {
-            transfer.push();
+        transfer.transferIfDiskHangs();
+        if (state.leadership != null && state.leadership.nextHeartbeatNanos != heartbeatNanos) {
+            transfer.sendTimeoutNowIfCaughtUp();
         }
         election.tick();
     }
@@ -172,7 +172,7 @@ public final class RaftCore {
             }
             case AppendRequest request -> {
                 if (fromLeader(from, request, request.round())) {
-                    following.onAppend(from, request);
+                    followerReplication.onAppend(from, request);
                 }
             }
             case SnapshotChunk chunk -> {
@@ -183,12 +183,12 @@ public final class RaftCore {
             case AppendResponse response -> {
                 if (inTerm(response)) {
                     replication.onResponse(from, response);
-                    transfer.push();
+                    transfer.sendTimeoutNowIfCaughtUp();
                     reads.confirm();
-                    seeking.direct(from, response);
+                    discovery.redirectToLeader(from, response);
                 } else if (!response.success()) {
-                    seeking.direct(from, response);
-                    replication.welcome(from, response);
+                    discovery.redirectToLeader(from, response);
+                    replication.admitObserver(from, response);
                 }
             }
             case SnapshotAck ack -> {
@@ -196,9 +196,9 @@ public final class RaftCore {
                     onSnapshotAck(from, ack);
                 }
             }
-            case LeaderIs hint -> seeking.onHint(hint);
-            case TimeoutNow word -> {
-                if (word.term() == state.term && from == state.leaderId) {
+            case LeaderIs hint -> discovery.onHint(hint);
+            case TimeoutNow timeoutNow -> {
+                if (timeoutNow.term() == state.term && from == state.leaderId) {
                     election.takeOver();
                 }
             }
@@ -206,10 +206,10 @@ public final class RaftCore {
     }
 
     private void onSnapshotAck(int from, SnapshotAck ack) {
-        Leadership leading = state.leadership;
-        Progress follower = leading == null ? null : followers.from(leading, from, ack.directoryId());
+        LeaderState leadership = state.leadership;
+        FollowerProgress follower = leadership == null ? null : followers.from(leadership, from, ack.directoryId());
         if (follower != null) {
-            followers.heard(follower, ack.round());
+            followers.onResponse(follower, ack.round());
         }
         if (sending.onAck(from, ack) != null) {
             replication.advanceCommit();
@@ -233,12 +233,12 @@ public final class RaftCore {
             state.send(from, new AppendResponse(state.term, false, 0, 0, round, state.directory));
             return false;
         }
-        Invariants.check(
+        RaftInvariants.check(
                 state.role != Role.LEADER && (state.leaderId == -1 || state.leaderId == from),
                 "one leader a term",
                 state.leaderId,
                 from);
-        election.leaderHeard(from);
+        election.onLeaderContact(from);
         return true;
     }
 
@@ -246,13 +246,13 @@ public final class RaftCore {
 
     /** When the next {@link Input.Tick} is wanted. */
     public long nextDeadlineNanos() {
-        Leadership leading = state.leadership;
-        if (leading == null) {
+        LeaderState leadership = state.leadership;
+        if (leadership == null) {
             return state.electionDeadlineNanos;
         }
-        long beat = leading.nextHeartbeatNanos;
-        boolean sooner = leading.transferring && leading.transferDeadlineNanos - beat < 0;
-        return sooner ? leading.transferDeadlineNanos : beat;
+        long heartbeatNanos = leadership.nextHeartbeatNanos;
+        boolean sooner = leadership.transferring && leadership.transferDeadlineNanos - heartbeatNanos < 0;
+        return sooner ? leadership.transferDeadlineNanos : heartbeatNanos;
     }
 
     /** The number of the latest write; once it is on the disk, {@link Input.Synced} says so. */
@@ -324,15 +324,15 @@ public final class RaftCore {
     /** On the leader, everyone who follows; elsewhere nobody. */
     public List<FollowerView> followers(long nowNanos) {
         List<FollowerView> views = new ArrayList<>();
-        Leadership leading = state.leadership;
-        if (leading != null) {
-            for (Progress follower : leading.followers()) {
+        LeaderState leadership = state.leadership;
+        if (leadership != null) {
+            for (FollowerProgress follower : leadership.followers()) {
                 views.add(new FollowerView(
                         follower.id,
                         follower.directory,
                         followers.isVoter(follower),
                         follower.matchIndex,
-                        follower.heard ? nowNanos - follower.heardNanos : -1,
+                        follower.hasResponded ? nowNanos - follower.lastResponseNanos : -1,
                         follower.caughtUp ? nowNanos - follower.caughtUpNanos : -1));
             }
         }

@@ -52,7 +52,7 @@ public final class RaftLog {
 
     /** The term of the entry at {@code index}, which must be {@link #knows known}. */
     public int termAt(long index) {
-        Invariants.check(knows(index), "the term is of a known entry", index, lastIndex);
+        RaftInvariants.check(knows(index), "the term is of a known entry", index, lastIndex);
         return terms.termAt(index);
     }
 
@@ -70,7 +70,7 @@ public final class RaftLog {
 
     /** Also used to fill the log at start-up, entry by entry. */
     public void append(Entry entry) {
-        Invariants.check(entry.index() == lastIndex + 1, "entries are gapless", entry.index(), lastIndex);
+        RaftInvariants.check(entry.index() == lastIndex + 1, "entries are gapless", entry.index(), lastIndex);
         terms.append(entry.index(), entry.term());
         cache.add(entry);
         cacheBytes += entry.weight();
@@ -78,7 +78,7 @@ public final class RaftLog {
     }
 
     void truncateFrom(long index) {
-        Invariants.check(index > baseIndex, "only known entries are cut", index, baseIndex);
+        RaftInvariants.check(index > baseIndex, "only known entries are cut", index, baseIndex);
         while (lastIndex >= index) {
             if (cache.size() > cacheFrom) {
                 cacheBytes -= cache.removeLast().weight();
@@ -94,7 +94,7 @@ public final class RaftLog {
         if (base <= baseIndex) {
             return;
         }
-        Invariants.check(base <= lastIndex, "the log keeps its end", base, lastIndex);
+        RaftInvariants.check(base <= lastIndex, "the log keeps its end", base, lastIndex);
         terms.truncateTo(base);
         while (cacheFirst() <= base && cacheFrom < cache.size()) {
             evictOne();
@@ -123,7 +123,7 @@ public final class RaftLog {
 
     /** Cached entries from {@code from} on: at least one, then as many as fit the budget. */
     public List<Entry> slice(long from, long toInclusive, int bytesMax) {
-        Invariants.check(cached(from), "the entry is in memory", from, cacheFirst());
+        RaftInvariants.check(cached(from), "the entry is in memory", from, cacheFirst());
         int at = cacheFrom + (int) (from - cacheFirst());
         int end = at;
         long bytes = 0;

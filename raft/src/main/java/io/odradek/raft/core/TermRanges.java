@@ -21,7 +21,7 @@ final class TermRanges {
 
     void append(long index, int term) {
         int last = ranges.getLast().term;
-        Invariants.check(term >= last, "terms rise along the log", last, term);
+        RaftInvariants.check(term >= last, "terms rise along the log", last, term);
         if (term > last) {
             ranges.add(new Range(index, term));
         }

@@ -10,15 +10,15 @@ import java.util.ArrayList;
  */
 public final class VoterHistory {
 
-    private record Since(long index, VoterSet voters) {}
+    private record VoterSetAt(long index, VoterSet voters) {}
 
     /** By rising index; never empty. At index 0 stands what was configured. */
-    private final ArrayList<Since> sets = new ArrayList<>();
+    private final ArrayList<VoterSetAt> sets = new ArrayList<>();
 
-    private boolean lived;
+    private boolean predatesDirectoryIds;
 
     public VoterHistory(VoterSet initial) {
-        sets.add(new Since(0, initial));
+        sets.add(new VoterSetAt(0, initial));
     }
 
     public VoterSet latest() {
@@ -35,29 +35,29 @@ public final class VoterHistory {
         return sets.get(Math.max(0, sets.size() - 2)).voters;
     }
 
-    private Since since(long index) {
-        for (Since since : sets.reversed()) {
-            if (since.index <= index) {
-                return since;
+    private VoterSetAt entryAt(long index) {
+        for (VoterSetAt entry : sets.reversed()) {
+            if (entry.index <= index) {
+                return entry;
             }
         }
         return sets.getFirst();
     }
 
     long indexAt(long index) {
-        return since(index).index;
+        return entryAt(index).index;
     }
 
     /** The set as of {@code index}; none when it was not in the log by then. */
     public VoterSet at(long index) {
-        Since since = since(index);
-        return since.index == 0 ? VoterSet.NONE : since.voters;
+        VoterSetAt entry = entryAt(index);
+        return entry.index == 0 ? VoterSet.NONE : entry.voters;
     }
 
     /** Also used to fill it at start-up. */
     public void append(long index, VoterSet voters) {
-        Invariants.check(index > latestIndex(), "voter sets follow each other", index, latestIndex());
-        sets.add(new Since(index, voters));
+        RaftInvariants.check(index > latestIndex(), "voter sets follow each other", index, latestIndex());
+        sets.add(new VoterSetAt(index, voters));
     }
 
     /**
@@ -65,11 +65,11 @@ public final class VoterHistory {
      * told them apart. Whoever is blank is none of its voters.
      */
     public void lived() {
-        if (latestIndex() == 0 && !lived) {
-            lived = true;
+        if (latestIndex() == 0 && !predatesDirectoryIds) {
+            predatesDirectoryIds = true;
             sets.set(
                     0,
-                    new Since(
+                    new VoterSetAt(
                             0,
                             new VoterSet(latest().voters().stream()
                                     .map(voter -> voter.on(Voter.KEPT_DIRECTORY))
@@ -85,14 +85,14 @@ public final class VoterHistory {
 
     /** A snapshot up to {@code index} holds {@code voters}; none if it knew of none. */
     public void snapshot(long index, VoterSet voters) {
-        Since base = voters.isEmpty() ? since(index) : new Since(index, voters);
+        VoterSetAt base = voters.isEmpty() ? entryAt(index) : new VoterSetAt(index, voters);
         sets.removeIf(since -> since.index <= index);
         sets.addFirst(base);
     }
 
     /** What changed before {@code index} can no longer be cut off. */
-    void forgetBefore(long index) {
-        Since base = since(index);
+    void dropBefore(long index) {
+        VoterSetAt base = entryAt(index);
         sets.removeIf(since -> since.index < base.index);
     }
 }

@@ -12,16 +12,16 @@ public final class VoterChanges {
     private VoterChanges() {}
 
     /** Why {@code voters} cannot be changed so; empty when they can. */
-    public static Optional<Refused> refusal(VoterSet voters, VoterChange change) {
+    public static Optional<Refused> validate(VoterSet voters, VoterChange change) {
         return switch (change) {
-            case VoterChange.Add(Voter added) -> refuseAdd(voters, added);
+            case VoterChange.Add(Voter added) -> validateAdd(voters, added);
             case VoterChange.Remove(int id, var directory) -> {
                 if (!voters.contains(id, directory)) {
                     yield notFound(voters, id, directory.toString(), "removed");
                 }
                 yield voters.size() > 1
                         ? Optional.empty()
-                        : refuse(
+                        : reject(
                                 Reason.LAST_VOTER,
                                 "Controller %d is the last voter: add another before you remove it.".formatted(id));
             }
@@ -32,34 +32,34 @@ public final class VoterChanges {
         };
     }
 
-    private static Optional<Refused> refuseAdd(VoterSet voters, Voter added) {
+    private static Optional<Refused> validateAdd(VoterSet voters, Voter added) {
         if (added.directoryId().equals(Voter.NO_DIRECTORY)) {
-            return refuse(
+            return reject(
                     Reason.NOT_FOUND,
                     "Controller %d cannot be added without its directory id: see directory.id in its meta.properties."
                             .formatted(added.id()));
         }
-        Optional<Voter> holder = voters.byId(added.id());
-        if (holder.isEmpty()) {
+        Optional<Voter> existing = voters.byId(added.id());
+        if (existing.isEmpty()) {
             return Optional.empty();
         }
-        return refuse(
+        return reject(
                 Reason.DUPLICATE,
-                holder.get().is(added.id(), added.directoryId())
+                existing.get().is(added.id(), added.directoryId())
                         ? "Controller %d with directory %s is a voter already: nothing is to do."
                                 .formatted(added.id(), added.directoryId())
                         : "Controller %d is a voter with directory %s, which is not %s: remove that voter first, then add this one."
-                                .formatted(added.id(), holder.get().directoryId(), added.directoryId()));
+                                .formatted(added.id(), existing.get().directoryId(), added.directoryId()));
     }
 
-    private static Optional<Refused> notFound(VoterSet voters, int id, String directory, String done) {
-        return refuse(
+    private static Optional<Refused> notFound(VoterSet voters, int id, String directory, String action) {
+        return reject(
                 Reason.NOT_FOUND,
                 "Controller %d with directory %s is no voter and cannot be %s; the voters are %s."
-                        .formatted(id, directory, done, names(voters)));
+                        .formatted(id, directory, action, describe(voters)));
     }
 
-    private static String names(VoterSet voters) {
+    private static String describe(VoterSet voters) {
         return String.join(
                 ", ",
                 voters.voters().stream()
@@ -67,7 +67,7 @@ public final class VoterChanges {
                         .toList());
     }
 
-    private static Optional<Refused> refuse(Reason reason, String message) {
+    private static Optional<Refused> reject(Reason reason, String message) {
         return Optional.of(new Refused(reason, message));
     }
 

@@ -61,10 +61,10 @@ public record VoterSet(List<Voter> voters) implements Iterable<Voter> {
         return new VoterSet(changed);
     }
 
-    /** The same voters, with the directories that {@code named} has for them. */
-    public VoterSet withDirectoriesOf(VoterSet named) {
+    /** The same voters, with the directories that {@code recorded} has for them. */
+    public VoterSet withDirectoriesOf(VoterSet recorded) {
         return new VoterSet(voters.stream()
-                .map(v -> named.byId(v.id()).map(n -> v.on(n.directoryId())).orElse(v))
+                .map(v -> recorded.byId(v.id()).map(n -> v.on(n.directoryId())).orElse(v))
                 .toList());
     }
 

@@ -60,13 +60,13 @@ public final class RaftNode implements Raft {
 
     private final RaftConfig config;
     private final StateMachine machine;
-    private final Ground ground;
+    private final Ground context;
     private final Shard shard;
     private final NodeTrace trace;
     private final RaftCore core;
-    private final StoreLane lane;
+    private final RaftStoreExecutor storeExecutor;
     private final DeferredSends sends;
-    private final Applier applier;
+    private final StateMachineApplier applier;
     private final DeadlineTimer timer;
 
     /** Calls to the state machine and to callers, made once the core is at rest. */
@@ -77,22 +77,22 @@ public final class RaftNode implements Raft {
     private final Map<Long, Consumer<VoterChange.Outcome>> changes = new HashMap<>();
     private long nextCallId;
     private Proposal proposed = new Proposal.Busy();
-    private boolean settling;
-    private boolean turnEndScheduled;
+    private boolean draining;
+    private boolean replicateScheduled;
     private boolean stopped;
 
     private RaftNode(
             RaftConfig config,
             StateMachine machine,
-            Ground ground,
+            Ground context,
             NodeTrace trace,
             RaftStore store,
             RaftLog log,
             VoterHistory voters) {
         this.config = config;
         this.machine = machine;
-        this.ground = ground;
-        this.shard = ground.shard();
+        this.context = context;
+        this.shard = context.shard();
         this.trace = trace;
         this.core = new RaftCore(
                 config,
@@ -104,21 +104,21 @@ public final class RaftNode implements Raft {
                         store.snapshotTerm(),
                         log,
                         voters),
-                ground.random(),
-                ground.transport().bootstrap(),
+                context.random(),
+                context.transport().bootstrap(),
                 trace.flaws(),
                 shard.nanoTime());
         core.replacesLog(store.lostLogEnd());
-        this.lane = new StoreLane(
+        this.storeExecutor = new RaftStoreExecutor(
                 store,
                 shard,
-                ground.io(),
+                context.io(),
                 core::writeSequence,
                 sequence -> step(new Input.Synced(sequence)),
                 this::guarded,
                 this::fail);
-        this.sends = new DeferredSends(core, ground.transport());
-        this.applier = new Applier(machine, core, lane, shard, config, this::step);
+        this.sends = new DeferredSends(core, context.transport());
+        this.applier = new StateMachineApplier(machine, core, storeExecutor, shard, config, this::step);
         this.timer = new DeadlineTimer(shard, () -> guarded(() -> step(new Input.Tick())));
     }
 
@@ -128,31 +128,31 @@ public final class RaftNode implements Raft {
      * @throws IOException when the directory cannot be used; its message says which file, why, and
      *     what to do
      */
-    public static RaftNode open(RaftConfig config, StateMachine machine, Ground ground) throws IOException {
-        return open(config, machine, ground, (core, input, outputs, now) -> {});
+    public static RaftNode open(RaftConfig config, StateMachine machine, Ground context) throws IOException {
+        return open(config, machine, context, (core, input, outputs, now) -> {});
     }
 
     /** The same, watched. */
-    public static RaftNode open(RaftConfig config, StateMachine machine, Ground ground, NodeTrace trace)
+    public static RaftNode open(RaftConfig config, StateMachine machine, Ground context, NodeTrace trace)
             throws IOException {
-        RecoveredStore found = RecoveredStore.open(config, machine, ground);
-        return new RaftNode(found.config(), machine, ground, trace, found.store(), found.log(), found.voters());
+        RecoveredStore found = RecoveredStore.open(config, machine, context);
+        return new RaftNode(found.config(), machine, context, trace, found.store(), found.log(), found.voters());
     }
 
     /** Restores the state machine from its snapshot, replays, and takes part. */
     public void start() {
-        inTurn(() -> {
+        runOnLoop(() -> {
             if (core.snapshotIndex() > 0) {
                 applier.restore();
             }
-            ground.transport().start(new Ear());
-            ground.transport().reach(core.voters().voters());
+            context.transport().start(new TransportReceiver());
+            context.transport().reach(core.voters().voters());
             machine.votersChanged(core.voters().voters());
         });
     }
 
     /** Hears the network on any thread. */
-    private final class Ear implements RaftTransport.Receiver {
+    private final class TransportReceiver implements RaftTransport.Receiver {
         @Override
         public void received(int from, RaftMessage message) {
             input(new Input.Received(from, message));
@@ -169,7 +169,7 @@ public final class RaftNode implements Raft {
         }
 
         private void input(Input input) {
-            inTurn(() -> step(input));
+            runOnLoop(() -> step(input));
         }
     }
 
@@ -186,13 +186,13 @@ public final class RaftNode implements Raft {
             return new Proposal.Busy();
         }
         step(new Input.Propose(term, command));
-        endTurnSoon();
+        scheduleReplicate();
         return proposed;
     }
 
     @Override
     public RaftStatus status() {
-        return StatusView.of(config, core, shard);
+        return RaftStatusMapper.of(config, core, shard);
     }
 
     @Override
@@ -203,7 +203,7 @@ public final class RaftNode implements Raft {
         }
         transferWaiters.add(done);
         step(new Input.TransferLeadership());
-        endTurnSoon();
+        scheduleReplicate();
         // A leader that stepped down waits for its successor, but not for ever.
         shard.schedule(() -> guarded(this::endTransfer), config.electionTimeoutMs() * 1_000_000);
     }
@@ -217,7 +217,7 @@ public final class RaftNode implements Raft {
         long id = nextCallId++;
         changes.put(id, done);
         step(new Input.ChangeVoters(id, change));
-        endTurnSoon();
+        scheduleReplicate();
     }
 
     @Override
@@ -229,7 +229,7 @@ public final class RaftNode implements Raft {
         long id = nextCallId++;
         reads.put(id, outcome);
         step(new Input.Read(id));
-        endTurnSoon();
+        scheduleReplicate();
     }
 
     /**
@@ -243,14 +243,14 @@ public final class RaftNode implements Raft {
                 return;
             }
             stop();
-            lane.close(done);
+            storeExecutor.close(done);
         });
     }
 
     // ---- turns
 
     /** Runs {@code task} on the shard, then whatever follows from it. */
-    private void inTurn(Runnable task) {
+    private void runOnLoop(Runnable task) {
         shard.execute(() -> guarded(task));
     }
 
@@ -261,18 +261,18 @@ public final class RaftNode implements Raft {
         }
         try {
             task.run();
-            settle();
+            drain();
         } catch (Throwable problem) {
             fail(problem);
         }
     }
 
     /** Proposals of one turn travel together: at the next. */
-    private void endTurnSoon() {
-        if (!turnEndScheduled) {
-            turnEndScheduled = true;
-            inTurn(() -> {
-                turnEndScheduled = false;
+    private void scheduleReplicate() {
+        if (!replicateScheduled) {
+            replicateScheduled = true;
+            runOnLoop(() -> {
+                replicateScheduled = false;
                 step(new Input.Replicate());
             });
         }
@@ -283,15 +283,15 @@ public final class RaftNode implements Raft {
         long now = shard.nanoTime();
         core.step(input, now, outputs::add);
         trace.stepped(core, input, outputs, now);
-        outputs.forEach(this::carryOut);
+        outputs.forEach(this::perform);
     }
 
     /** Follows up on steps until nothing is left to do in this turn. */
-    private void settle() {
-        if (settling) {
+    private void drain() {
+        if (draining) {
             return;
         }
-        settling = true;
+        draining = true;
         boolean more;
         do {
             for (Runnable call = calls.poll(); call != null; call = calls.poll()) {
@@ -299,18 +299,18 @@ public final class RaftNode implements Raft {
             }
             more = applier.apply();
         } while (!calls.isEmpty());
-        settling = false;
+        draining = false;
         sends.release();
-        lane.kick();
+        storeExecutor.startNextBatch();
         timer.arm(core.nextDeadlineNanos());
         if (more) {
-            inTurn(() -> {});
+            runOnLoop(() -> {});
         }
     }
 
-    private void carryOut(Output output) {
+    private void perform(Output output) {
         switch (output) {
-            case Output.Write write -> lane.write(write);
+            case Output.Write write -> storeExecutor.write(write);
             case Output.Send send -> sends.send(send);
             case Output.Committed _ -> {}
             case Output.Proposed(Proposal outcome) -> proposed = outcome;
@@ -320,7 +320,7 @@ public final class RaftNode implements Raft {
             }
             case Output.LeadsNoMore(int term) -> {
                 LOG.info("Raft node {} no longer leads term {}", config.nodeId(), term);
-                calls.add(() -> applier.deposed(term));
+                calls.add(() -> applier.steppedDown(term));
             }
             case Output.LeaderChanged(int leader, int term) -> {
                 LOG.info("Raft node {}: the leader of term {} is {}", config.nodeId(), term, leader);
@@ -336,37 +336,37 @@ public final class RaftNode implements Raft {
                 LOG.info("Raft node {}: the voters are {}", config.nodeId(), voters.voters());
                 calls.add(() -> machine.votersChanged(voters.voters()));
             }
-            case Output.DiskExchanged exchanged -> report(exchanged);
+            case Output.DiskExchanged replaced -> report(replaced);
             case Output.Reach(List<RaftStatus.Voter> voters) ->
-                ground.transport().reach(voters);
+                context.transport().reach(voters);
             case Output.VotersChangeEnded(long id, VoterChange.Outcome outcome) ->
                 calls.add(() -> endChange(id, outcome));
             case Output.Restore _ -> applier.restore();
             case Output.ReadLog read ->
-                lane.submit(DiskWork.readLog(read, core.log().lastIndex(), this::step));
-            case Output.ReadSnapshot read -> lane.submit(DiskWork.readSnapshot(read, this::step));
-            case Output.BeginSnapshot _ -> lane.submit(DiskWork.beginSnapshot());
-            case Output.WriteSnapshot write -> lane.submit(DiskWork.writeSnapshot(write));
-            case Output.FinishSnapshot finish -> lane.submit(DiskWork.finishSnapshot(finish, this::step));
+                storeExecutor.submit(StoreJobs.readLog(read, core.log().lastIndex(), this::step));
+            case Output.ReadSnapshot read -> storeExecutor.submit(StoreJobs.readSnapshot(read, this::step));
+            case Output.BeginSnapshot _ -> storeExecutor.submit(StoreJobs.beginSnapshot());
+            case Output.WriteSnapshot write -> storeExecutor.submit(StoreJobs.writeSnapshot(write));
+            case Output.FinishSnapshot finish -> storeExecutor.submit(StoreJobs.finishSnapshot(finish, this::step));
         }
     }
 
-    private void report(Output.DiskExchanged exchanged) {
-        boolean own = exchanged.id() == config.nodeId();
-        UUID known = exchanged.known();
-        String why;
+    private void report(Output.DiskExchanged replaced) {
+        boolean own = replaced.id() == config.nodeId();
+        UUID known = replaced.known();
+        String description;
         if (known.equals(RaftStatus.Voter.KEPT_DIRECTORY)) {
-            why = "is blank, but its quorum is not new";
+            description = "is blank, but its quorum is not new";
         } else if (known.equals(RaftStatus.Voter.GONE_DIRECTORY)) {
-            why = "is on a new disk (directory %s)".formatted(exchanged.found());
+            description = "is on a new disk (directory %s)".formatted(replaced.found());
         } else {
-            why = "is on another disk than before (directory %s, not %s)".formatted(exchanged.found(), known);
+            description = "is on another disk than before (directory %s, not %s)".formatted(replaced.found(), known);
         }
         LOG.warn(
                 "Raft node {}: {} {}. It has no vote until a leader has brought it up to date{}",
                 config.nodeId(),
-                own ? "this voter" : "voter " + exchanged.id(),
-                why,
+                own ? "this voter" : "voter " + replaced.id(),
+                description,
                 own ? "; if there is no leader, start the other controllers." : ".");
     }
 
@@ -390,7 +390,7 @@ public final class RaftNode implements Raft {
     private void stop() {
         stopped = true;
         timer.cancel();
-        applier.refuseReads();
+        applier.rejectReads();
         List<Consumer<Boolean>> refused = List.copyOf(reads.values());
         reads.clear();
         refused.forEach(read -> read.accept(false));
@@ -408,7 +408,7 @@ public final class RaftNode implements Raft {
         }
         LOG.error("Raft node {} stops: {}", config.nodeId(), problem.getMessage(), problem);
         stop();
-        lane.close(() -> {});
-        ground.fatal().accept(problem);
+        storeExecutor.close(() -> {});
+        context.fatal().accept(problem);
     }
 }

@@ -29,17 +29,17 @@ record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHist
     private static final int QUARANTINES_MAX = 2;
 
     /** Blocks. */
-    static RecoveredStore open(RaftConfig config, StateMachine machine, Ground ground) throws IOException {
+    static RecoveredStore open(RaftConfig config, StateMachine machine, Ground context) throws IOException {
         boolean redundant = config.voters().size() >= 3
                 || (config.quorum() != RaftConfig.Quorum.STATIC
-                        && ground.transport().bootstrap().size() >= 2);
+                        && context.transport().bootstrap().size() >= 2);
         for (int quarantines = 0; ; quarantines++) {
             try {
-                return recover(named(config, ground), machine, ground);
+                return recover(withDirectoryId(config, context), machine, context);
             } catch (CorruptStoreException e) {
                 if (!redundant
                         || quarantines == QUARANTINES_MAX
-                        || !StoreQuarantine.apply(ground.disk(), config.directory(), e, ownsDirectoryId(config))) {
+                        || !StoreQuarantine.apply(context.disk(), config.directory(), e, ownsDirectoryId(config))) {
                     throw e;
                 }
                 LOG.error("Quarantined the log of Raft node {}; check its disk. {}", config.nodeId(), e.finding());
@@ -47,12 +47,12 @@ record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHist
         }
     }
 
-    private static RecoveredStore recover(RaftConfig config, StateMachine machine, Ground ground) throws IOException {
+    private static RecoveredStore recover(RaftConfig config, StateMachine machine, Ground context) throws IOException {
         RaftLog log = new RaftLog(0, 0, config.limits().cacheBytes());
-        Recovery recovery = new Recovery(config, log);
+        RaftLogLoader loader = new RaftLogLoader(config, log);
         RaftStore store = RaftStore.open(
-                ground.disk(), config.directory(), config.limits().segmentBytes(), recovery);
-        VoterHistory voters = recovery.voters(store);
+                context.disk(), config.directory(), config.limits().segmentBytes(), loader);
+        VoterHistory voters = loader.voters(store);
         try {
             inspect(store, log.lastIndex(), machine);
         } catch (CorruptStoreException e) {
@@ -93,15 +93,15 @@ record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHist
     }
 
     /** The directory of a configured voter names itself, unless it is told its id. */
-    private static RaftConfig named(RaftConfig config, Ground ground) throws IOException {
+    private static RaftConfig withDirectoryId(RaftConfig config, Ground context) throws IOException {
         return ownsDirectoryId(config)
                 ? config.withDirectoryId(
-                        RaftStore.directoryId(ground.disk(), config.directory(), () -> draw(ground.random())))
+                        RaftStore.directoryId(context.disk(), config.directory(), () -> randomUuid(context.random())))
                 : config;
     }
 
     /** A random id of the usual kind (RFC 9562, version 4). */
-    private static UUID draw(RandomGenerator random) {
+    private static UUID randomUuid(RandomGenerator random) {
         return new UUID((random.nextLong() & ~0xf000L) | 0x4000L, (random.nextLong() & ~(3L << 62)) | (1L << 63));
     }
 }

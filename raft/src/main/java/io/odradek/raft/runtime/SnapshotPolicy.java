@@ -21,8 +21,8 @@ final class SnapshotPolicy {
     }
 
     boolean isDue(long nowNanos) {
-        boolean old = nowNanos - lastNanos >= TimeUnit.MILLISECONDS.toNanos(limits.ageMs());
-        return !running && appliedBytes > 0 && (appliedBytes >= limits.logBytes() || old);
+        boolean expired = nowNanos - lastNanos >= TimeUnit.MILLISECONDS.toNanos(limits.ageMs());
+        return !running && appliedBytes > 0 && (appliedBytes >= limits.logBytes() || expired);
     }
 
     void began(long nowNanos) {

@@ -11,18 +11,18 @@ public final class CorruptStoreException extends IOException {
     private final String finding;
     private final boolean ofNewerVersion;
 
-    CorruptStoreException(Path file, long position, String what) {
-        this(file, position, what, false);
+    CorruptStoreException(Path file, long position, String problem) {
+        this(file, position, problem, false);
     }
 
-    CorruptStoreException(Path file, long position, String what, boolean ofNewerVersion) {
+    CorruptStoreException(Path file, long position, String problem, boolean ofNewerVersion) {
         super(("%s is damaged at byte %d: %s. Do not start this node on it. While all other voters"
                         + " are up and have a leader, move %s away and start again: the"
                         + " node will copy the log from that leader.")
-                .formatted(file, position, what, file.getParent()));
+                .formatted(file, position, problem, file.getParent()));
         this.file = file;
         this.position = position;
-        this.finding = "%s is damaged at byte %d: %s".formatted(file, position, what);
+        this.finding = "%s is damaged at byte %d: %s".formatted(file, position, problem);
         this.ofNewerVersion = ofNewerVersion;
     }
 

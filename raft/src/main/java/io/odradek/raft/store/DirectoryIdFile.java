@@ -17,26 +17,26 @@ import java.util.regex.Pattern;
 final class DirectoryIdFile {
 
     static final String NAME = "directory-id";
-    private static final Pattern SHAPE = Pattern.compile("(version=1\ndirectoryId=([0-9a-f-]{36})\n)crc32c=(\\d+)\n");
+    private static final Pattern FORMAT = Pattern.compile("(version=1\ndirectoryId=([0-9a-f-]{36})\n)crc32c=(\\d+)\n");
     private static final int BYTES_MAX = 200;
 
     private DirectoryIdFile() {}
 
-    /** The id found in {@code directory}; {@code fresh}, from now on, if there is none. */
-    static UUID readOrWrite(Disk disk, Path directory, Supplier<UUID> fresh) throws IOException {
+    /** The id found in {@code directory}; {@code newId}, from now on, if there is none. */
+    static UUID readOrWrite(Disk disk, Path directory, Supplier<UUID> newId) throws IOException {
         Path path = directory.resolve(NAME);
         if (!disk.exists(path)) {
-            UUID id = fresh.get();
+            UUID id = newId.get();
             String text = "version=1\ndirectoryId=%s\n".formatted(id);
-            text += "crc32c=" + Io.crc(text.getBytes(StandardCharsets.US_ASCII)) + "\n";
-            Io.replace(disk, path, text.getBytes(StandardCharsets.US_ASCII));
+            text += "crc32c=" + StoreFiles.crc(text.getBytes(StandardCharsets.US_ASCII)) + "\n";
+            StoreFiles.replace(disk, path, text.getBytes(StandardCharsets.US_ASCII));
             return id;
         }
-        byte[] bytes = Io.readSmall(disk, path, BYTES_MAX);
-        Matcher text = SHAPE.matcher(new String(bytes, StandardCharsets.US_ASCII));
+        byte[] bytes = StoreFiles.readSmall(disk, path, BYTES_MAX);
+        Matcher text = FORMAT.matcher(new String(bytes, StandardCharsets.US_ASCII));
         try {
             if (text.matches()
-                    && Io.crc(text.group(1).getBytes(StandardCharsets.US_ASCII)) == Long.parseLong(text.group(3))) {
+                    && StoreFiles.crc(text.group(1).getBytes(StandardCharsets.US_ASCII)) == Long.parseLong(text.group(3))) {
                 return UUID.fromString(text.group(2));
             }
         } catch (IllegalArgumentException e) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryFormat {
 
     static final int PREFIX_BYTES = 8;
-    static final int HEAD_BYTES = PREFIX_BYTES + 21;
+    static final int HEADER_BYTES = PREFIX_BYTES + 21;
 
     /** A whole entry as found on the disk. */
     record Stored(Entry entry, long syncedIndex, int bytes) {}
@@ -33,7 +33,7 @@ final class EntryFormat {
     private EntryFormat() {}
 
     static int sizeOf(Entry entry) {
-        return HEAD_BYTES + entry.payload().length;
+        return HEADER_BYTES + entry.payload().length;
     }
 
     static void write(Entry entry, long syncedIndex, ByteBuffer target) {
@@ -50,7 +50,7 @@ final class EntryFormat {
 
     /** Whether {@code length}, read from the disk, may be an entry's. */
     static boolean isPlausible(int length) {
-        return length >= HEAD_BYTES - PREFIX_BYTES && length <= HEAD_BYTES - PREFIX_BYTES + RaftConfig.ENTRY_BYTES_MAX;
+        return length >= HEADER_BYTES - PREFIX_BYTES && length <= HEADER_BYTES - PREFIX_BYTES + RaftConfig.ENTRY_BYTES_MAX;
     }
 
     /**
@@ -60,7 +60,7 @@ final class EntryFormat {
      */
     static @Nullable Stored read(ByteBuffer source) {
         int start = source.position();
-        if (source.remaining() < HEAD_BYTES) {
+        if (source.remaining() < HEADER_BYTES) {
             return null;
         }
         int length = source.getInt(start);
@@ -71,8 +71,8 @@ final class EntryFormat {
         if (source.getInt(start + 4) != crc(source, start + PREFIX_BYTES, end)) {
             return null;
         }
-        byte[] payload = new byte[length - (HEAD_BYTES - PREFIX_BYTES)];
-        source.get(start + HEAD_BYTES, payload);
+        byte[] payload = new byte[length - (HEADER_BYTES - PREFIX_BYTES)];
+        source.get(start + HEADER_BYTES, payload);
         Entry entry = new Entry(
                 source.getLong(start + 16), source.getInt(start + 24), Entry.Kind.of(source.get(start + 28)), payload);
         return new Stored(entry, source.getLong(start + 8), PREFIX_BYTES + length);

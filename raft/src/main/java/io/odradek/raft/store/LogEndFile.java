@@ -34,7 +34,7 @@ final class LogEndFile {
     /** Empty if the file is missing, as under releases 1 and 2, or torn or corrupt. */
     static Optional<Content> read(Disk disk, Path directory) throws IOException {
         Path path = directory.resolve(NAME);
-        byte[] bytes = disk.exists(path) ? Io.readSmall(disk, path, BYTES) : new byte[0];
+        byte[] bytes = disk.exists(path) ? StoreFiles.readSmall(disk, path, BYTES) : new byte[0];
         if (bytes.length < BYTES) {
             return Optional.empty();
         }
@@ -45,7 +45,7 @@ final class LogEndFile {
 
     /** Atomic and durable. */
     static void markLost(Disk disk, Path directory, LogEnd end) throws IOException {
-        Io.replace(disk, directory.resolve(NAME), encode(new Content(end, true)));
+        StoreFiles.replace(disk, directory.resolve(NAME), encode(new Content(end, true)));
     }
 
     /** The caller fsyncs the directory. */
@@ -80,7 +80,7 @@ final class LogEndFile {
                 .putInt(content.end().term())
                 .putLong(content.end().index())
                 .put((byte) (content.lost() ? 1 : 0));
-        return out.putInt((int) Io.crc(Arrays.copyOf(out.array(), PAYLOAD_BYTES)))
+        return out.putInt((int) StoreFiles.crc(Arrays.copyOf(out.array(), PAYLOAD_BYTES)))
                 .array();
     }
 }

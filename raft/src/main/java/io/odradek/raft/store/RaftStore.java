@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftStore {
 
-    private final SegmentedLog log;
+    private final SegmentedRaftLog log;
     private final LogEndFile logEnd;
     private final VoteFile vote;
     private final VoteFile.Vote recoveredVote;
@@ -31,7 +31,7 @@ public final class RaftStore {
     private int lastTerm;
 
     private RaftStore(
-            SegmentedLog log,
+            SegmentedRaftLog log,
             LogEndFile logEnd,
             int lastTerm,
             VoteFile vote,
@@ -63,9 +63,9 @@ public final class RaftStore {
         snapshots.recover();
         SnapshotId end = snapshots.newest();
         VoterSet voters = snapshots.voters();
-        VoterSet fixed = snapshots.fixed();
-        TermAt termAtEnd = new TermAt(end.index(), visitor);
-        SegmentedLog log = SegmentedLog.recover(disk, directory, segmentBytes, end.index(), end.term(), termAtEnd);
+        VoterSet staticVoters = snapshots.staticVoters();
+        TermTracker termAtEnd = new TermTracker(end.index(), visitor);
+        SegmentedRaftLog log = SegmentedRaftLog.recover(disk, directory, segmentBytes, end.index(), end.term(), termAtEnd);
         LogEndFile.Content acknowledged = LogEndFile.read(disk, directory).orElse(LogEndFile.Content.UNKNOWN);
         try {
             checkComplete(directory, log, termAtEnd.last, end, acknowledged);
@@ -81,7 +81,7 @@ public final class RaftStore {
             StoreQuarantine.purge(disk, directory);
         }
         LogEndFile logEnd = LogEndFile.open(disk, directory, acknowledged);
-        var store = new RaftStore(log, logEnd, termAtEnd.last, vote, recoveredVote, snapshots, voters, fixed);
+        var store = new RaftStore(log, logEnd, termAtEnd.last, vote, recoveredVote, snapshots, voters, staticVoters);
         if (termAtEnd.found != end.term()) {
             // The node stopped after it had received a snapshot, before it had made room for it.
             store.resetLog(end.index(), end.term());
@@ -94,7 +94,7 @@ public final class RaftStore {
     }
 
     private static void checkComplete(
-            Path directory, SegmentedLog log, int lastTerm, SnapshotId snapshot, LogEndFile.Content acknowledged)
+            Path directory, SegmentedRaftLog log, int lastTerm, SnapshotId snapshot, LogEndFile.Content acknowledged)
             throws CorruptStoreException {
         if (log.firstIndex() > snapshot.index() + 1) {
             throw new CorruptStoreException(
@@ -122,12 +122,12 @@ public final class RaftStore {
     }
 
     /**
-     * By which id {@code directory} goes among the voters of a static quorum; {@code fresh}, from
+     * By which id {@code directory} goes among the voters of a static quorum; {@code newId}, from
      * now on, if it has none yet.
      */
-    public static UUID directoryId(Disk disk, Path directory, Supplier<UUID> fresh) throws IOException {
+    public static UUID directoryId(Disk disk, Path directory, Supplier<UUID> newId) throws IOException {
         createDurably(disk, directory.toAbsolutePath());
-        return DirectoryIdFile.readOrWrite(disk, directory, fresh);
+        return DirectoryIdFile.readOrWrite(disk, directory, newId);
     }
 
     /** A directory whose name is lost takes everything in it along. */
@@ -142,13 +142,13 @@ public final class RaftStore {
     }
 
     /** Notes the log's term at one index, -1 for none, and its last, while passing it all on. */
-    private static final class TermAt implements LogVisitor {
+    private static final class TermTracker implements LogVisitor {
         private final long index;
         private final LogVisitor next;
         private int found = -1;
         private int last;
 
-        TermAt(long index, LogVisitor next) {
+        TermTracker(long index, LogVisitor next) {
             this.index = index;
             this.next = next;
         }
@@ -259,15 +259,15 @@ public final class RaftStore {
      * there is a newer one already.
      *
      * @param voters of a dynamic quorum, none of a static one
-     * @param fixed those of a static one; none if their directories are not known
+     * @param staticVoters those of a static one; none if their directories are not known
      */
     public boolean writeSnapshot(
-            long index, int term, VoterSet voters, VoterSet fixed, byte[] state, long retainedBytes)
+            long index, int term, VoterSet voters, VoterSet staticVoters, byte[] state, long retainedBytes)
             throws IOException {
         if (index <= snapshots.newest().index()) {
             return false;
         }
-        snapshots.write(new SnapshotId(index, term), voters, fixed, state);
+        snapshots.write(new SnapshotId(index, term), voters, staticVoters, state);
         log.dropPrefix(snapshots.previous().index(), retainedBytes);
         return true;
     }
@@ -284,8 +284,8 @@ public final class RaftStore {
     /** A piece of the snapshot {@code index, term}; null when newer ones replaced it. */
     public @Nullable SnapshotPiece readSnapshotPiece(long index, int term, long offset, int bytesMax)
             throws IOException {
-        SnapshotFiles.Piece piece = snapshots.readPiece(new SnapshotId(index, term), offset, bytesMax);
-        return piece == null ? null : new SnapshotPiece(piece.total(), piece.data());
+        SnapshotFiles.Chunk chunk = snapshots.readChunk(new SnapshotId(index, term), offset, bytesMax);
+        return chunk == null ? null : new SnapshotPiece(chunk.total(), chunk.data());
     }
 
     public void beginSnapshot() throws IOException {
@@ -300,10 +300,10 @@ public final class RaftStore {
      * Checks what was received and makes it durable. Returns the voters it names, none if it names
      * none; null if it is damaged.
      *
-     * @param fixed see {@link #writeSnapshot}
+     * @param staticVoters see {@link #writeSnapshot}
      */
-    public @Nullable VoterSet finishSnapshot(long index, int term, VoterSet fixed) throws IOException {
-        return snapshots.finishReceiving(new SnapshotId(index, term), fixed);
+    public @Nullable VoterSet finishSnapshot(long index, int term, VoterSet staticVoters) throws IOException {
+        return snapshots.finishReceiving(new SnapshotId(index, term), staticVoters);
     }
 
     public void close() throws IOException {

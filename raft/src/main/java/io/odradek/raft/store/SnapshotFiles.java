@@ -27,8 +27,8 @@ final class SnapshotFiles {
 
     private static final Pattern NAME = Pattern.compile("snapshot-(\\d{20})-(\\d{10})");
     private static final int CRC_BYTES = 4;
-    static final String FIXED_SUFFIX = ".voters";
-    private static final int FIXED_BYTES_MAX = 1 << 20;
+    static final String STATIC_VOTERS_SUFFIX = ".voters";
+    private static final int STATIC_VOTERS_BYTES_MAX = 1 << 20;
 
     private final Disk disk;
     private final Path directory;
@@ -68,30 +68,30 @@ final class SnapshotFiles {
 
     /**
      * @param voters of a dynamic quorum, none of a static one
-     * @param fixed those of a static one; none if their directories are not known
+     * @param staticVoters those of a static one; none if their directories are not known
      */
-    void write(SnapshotId id, VoterSet voters, VoterSet fixed, byte[] state) throws IOException {
-        writeFixed(id, fixed);
-        ByteBuffer head = SnapshotHead.encode(id, state.length, voters);
+    void write(SnapshotId id, VoterSet voters, VoterSet staticVoters, byte[] state) throws IOException {
+        writeStaticVoters(id, staticVoters);
+        ByteBuffer header = SnapshotHeader.encode(id, state.length, voters);
         CRC32C crc = new CRC32C();
-        crc.update(head.duplicate());
+        crc.update(header.duplicate());
         crc.update(state);
-        ByteBuffer foot =
+        ByteBuffer footer =
                 ByteBuffer.allocate(CRC_BYTES).putInt((int) crc.getValue()).flip();
-        Path draft = draft();
-        try (DiskFile file = disk.open(draft, Disk.Mode.CREATE)) {
+        Path temporary = temporaryPath();
+        try (DiskFile file = disk.open(temporary, Disk.Mode.CREATE)) {
             file.truncate(0);
-            file.write(new ByteBuffer[] {head, ByteBuffer.wrap(state), foot}, 0);
+            file.write(new ByteBuffer[] {header, ByteBuffer.wrap(state), footer}, 0);
             file.sync();
         }
-        publish(draft, id);
+        publish(temporary, id);
     }
 
     /** The state in the newest snapshot. */
     byte[] read() throws IOException {
         Path path = directory.resolve(newest.fileName());
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            byte[] state = stateIn(file, newest);
+            byte[] state = readState(file, newest);
             if (state == null) {
                 throw new CorruptStoreException(path, 0, "its checksum does not match");
             }
@@ -106,70 +106,70 @@ final class SnapshotFiles {
         }
         Path path = directory.resolve(newest.fileName());
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            SnapshotHead head = SnapshotHead.read(file);
-            if (head == null || !head.id().equals(newest)) {
+            SnapshotHeader header = SnapshotHeader.read(file);
+            if (header == null || !header.id().equals(newest)) {
                 throw new CorruptStoreException(path, 0, "its head is unreadable");
             }
-            return head.voters();
+            return header.voters();
         }
     }
 
-    private void writeFixed(SnapshotId id, VoterSet fixed) throws IOException {
-        if (!fixed.isEmpty()) {
-            byte[] names = VoterSetFormat.encode(fixed);
-            ByteBuffer bytes = ByteBuffer.allocate(names.length + CRC_BYTES);
-            bytes.put(names).putInt((int) Io.crc(names));
-            Io.replace(disk, fixedPath(id), bytes.array());
+    private void writeStaticVoters(SnapshotId id, VoterSet staticVoters) throws IOException {
+        if (!staticVoters.isEmpty()) {
+            byte[] encodedVoters = VoterSetFormat.encode(staticVoters);
+            ByteBuffer bytes = ByteBuffer.allocate(encodedVoters.length + CRC_BYTES);
+            bytes.put(encodedVoters).putInt((int) StoreFiles.crc(encodedVoters));
+            StoreFiles.replace(disk, staticVotersPath(id), bytes.array());
         }
     }
 
     /** The voters of a static quorum as of the newest snapshot, none if they are not known. */
-    VoterSet fixed() throws IOException {
-        Path path = fixedPath(newest);
+    VoterSet staticVoters() throws IOException {
+        Path path = staticVotersPath(newest);
         if (newest.index() == 0 || !disk.exists(path)) {
             return VoterSet.NONE;
         }
-        byte[] bytes = Io.readSmall(disk, path, FIXED_BYTES_MAX);
-        byte[] names = Arrays.copyOf(bytes, Math.max(0, bytes.length - CRC_BYTES));
-        boolean whole = bytes.length > CRC_BYTES && ByteBuffer.wrap(bytes).getInt(names.length) == (int) Io.crc(names);
-        if (!whole) {
+        byte[] bytes = StoreFiles.readSmall(disk, path, STATIC_VOTERS_BYTES_MAX);
+        byte[] encodedVoters = Arrays.copyOf(bytes, Math.max(0, bytes.length - CRC_BYTES));
+        boolean valid = bytes.length > CRC_BYTES && ByteBuffer.wrap(bytes).getInt(encodedVoters.length) == (int) StoreFiles.crc(encodedVoters);
+        if (!valid) {
             throw new CorruptStoreException(path, 0, "its checksum does not match");
         }
         try {
-            return VoterSetFormat.decode(names);
+            return VoterSetFormat.decode(encodedVoters);
         } catch (IllegalArgumentException e) {
             throw new CorruptStoreException(path, 0, "it names no voters (" + e.getMessage() + ")");
         }
     }
 
-    private Path fixedPath(SnapshotId id) {
-        return directory.resolve(id.fileName() + FIXED_SUFFIX);
+    private Path staticVotersPath(SnapshotId id) {
+        return directory.resolve(id.fileName() + STATIC_VOTERS_SUFFIX);
     }
 
     /** A piece of a snapshot's file; null when it is no longer kept. */
     @Nullable
-    Piece readPiece(SnapshotId id, long offset, int bytesMax) throws IOException {
+    Chunk readChunk(SnapshotId id, long offset, int bytesMax) throws IOException {
         if (!id.equals(newest) && !id.equals(previous)) {
             return null;
         }
         Path path = directory.resolve(id.fileName());
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            if (offset == 0 && stateIn(file, id) == null) {
+            if (offset == 0 && readState(file, id) == null) {
                 // A follower would find out, and ask for it again for ever.
                 throw new CorruptStoreException(path, 0, "its checksum does not match");
             }
             long total = file.size();
-            ByteBuffer piece = ByteBuffer.allocate(Math.clamp(total - offset, 0, bytesMax));
-            Io.read(file, piece, offset);
-            byte[] data = new byte[piece.remaining()];
-            piece.get(data);
-            return new Piece(total, data);
+            ByteBuffer chunk = ByteBuffer.allocate(Math.clamp(total - offset, 0, bytesMax));
+            StoreFiles.read(file, chunk, offset);
+            byte[] data = new byte[chunk.remaining()];
+            chunk.get(data);
+            return new Chunk(total, data);
         }
     }
 
     /** Some bytes of a snapshot file that has {@code total} of them. */
     @SuppressWarnings("ArrayRecordComponent") // Opaque bytes on their way; nobody compares them.
-    record Piece(long total, byte[] data) {}
+    record Chunk(long total, byte[] data) {}
 
     /** Begins to receive a file, in place of one half received. */
     void beginReceiving() throws IOException {
@@ -190,13 +190,13 @@ final class SnapshotFiles {
      * Checks what arrived and makes it the newest. Returns the voters it names; null, and drops it,
      * if it is damaged.
      *
-     * @param fixed see {@link #write}
+     * @param staticVoters see {@link #write}
      */
     @Nullable
-    VoterSet finishReceiving(SnapshotId id, VoterSet fixed) throws IOException {
+    VoterSet finishReceiving(SnapshotId id, VoterSet staticVoters) throws IOException {
         DiskFile file = receiving;
-        SnapshotHead head = file == null ? null : SnapshotHead.read(file);
-        if (file == null || head == null || stateIn(file, id) == null) {
+        SnapshotHeader header = file == null ? null : SnapshotHeader.read(file);
+        if (file == null || header == null || readState(file, id) == null) {
             abandonReceiving();
             return null;
         }
@@ -205,11 +205,11 @@ final class SnapshotFiles {
         receiving = null;
         if (id.index() <= newest.index()) {
             disk.delete(incoming());
-            return head.voters();
+            return header.voters();
         }
-        writeFixed(id, fixed);
+        writeStaticVoters(id, staticVoters);
         publish(incoming(), id);
-        return head.voters();
+        return header.voters();
     }
 
     private void abandonReceiving() throws IOException {
@@ -220,8 +220,8 @@ final class SnapshotFiles {
         }
     }
 
-    private void publish(Path draft, SnapshotId id) throws IOException {
-        disk.rename(draft, directory.resolve(id.fileName()));
+    private void publish(Path temporary, SnapshotId id) throws IOException {
+        disk.rename(temporary, directory.resolve(id.fileName()));
         disk.syncDirectory(directory);
         previous = newest;
         newest = id;
@@ -243,33 +243,33 @@ final class SnapshotFiles {
     }
 
     private static boolean isOf(SnapshotId id, String name) {
-        return name.equals(id.fileName()) || name.equals(id.fileName() + FIXED_SUFFIX);
+        return name.equals(id.fileName()) || name.equals(id.fileName() + STATIC_VOTERS_SUFFIX);
     }
 
-    private static byte @Nullable [] stateIn(DiskFile file, SnapshotId id) throws IOException {
-        SnapshotHead head = SnapshotHead.read(file);
-        boolean fits = head != null
-                && head.id().equals(id)
-                && head.stateBytes() == file.size() - head.bytes() - CRC_BYTES
-                && head.stateBytes() >= 0
-                && head.stateBytes() <= Integer.MAX_VALUE - 64;
-        if (head == null || !fits) {
+    private static byte @Nullable [] readState(DiskFile file, SnapshotId id) throws IOException {
+        SnapshotHeader header = SnapshotHeader.read(file);
+        boolean fits = header != null
+                && header.id().equals(id)
+                && header.stateBytes() == file.size() - header.bytes() - CRC_BYTES
+                && header.stateBytes() >= 0
+                && header.stateBytes() <= Integer.MAX_VALUE - 64;
+        if (header == null || !fits) {
             return null;
         }
-        ByteBuffer before = ByteBuffer.allocate(head.bytes());
-        Io.read(file, before, 0);
-        ByteBuffer rest = ByteBuffer.allocate((int) head.stateBytes());
-        Io.read(file, rest, head.bytes());
-        ByteBuffer foot = ByteBuffer.allocate(CRC_BYTES);
-        Io.read(file, foot, head.bytes() + head.stateBytes());
+        ByteBuffer before = ByteBuffer.allocate(header.bytes());
+        StoreFiles.read(file, before, 0);
+        ByteBuffer rest = ByteBuffer.allocate((int) header.stateBytes());
+        StoreFiles.read(file, rest, header.bytes());
+        ByteBuffer footer = ByteBuffer.allocate(CRC_BYTES);
+        StoreFiles.read(file, footer, header.bytes() + header.stateBytes());
         CRC32C crc = new CRC32C();
         crc.update(before);
         crc.update(rest.duplicate());
-        boolean whole = rest.remaining() == head.stateBytes() && foot.remaining() == CRC_BYTES;
-        return whole && foot.getInt() == (int) crc.getValue() ? rest.array() : null;
+        boolean valid = rest.remaining() == header.stateBytes() && footer.remaining() == CRC_BYTES;
+        return valid && footer.getInt() == (int) crc.getValue() ? rest.array() : null;
     }
 
-    private Path draft() {
+    private Path temporaryPath() {
         return directory.resolve("snapshot-draft.tmp");
     }
 

@@ -37,8 +37,8 @@ public final class StoreQuarantine {
         // Newest first, so that what is left is always a prefix.
         for (Path file : disk.list(directory).reversed()) {
             String name = String.valueOf(file.getFileName());
-            if (name.endsWith(SegmentedLog.SUFFIX)
-                    || (name.startsWith("snapshot-") && !name.endsWith(SnapshotFiles.FIXED_SUFFIX))) {
+            if (name.endsWith(SegmentedRaftLog.SUFFIX)
+                    || (name.startsWith("snapshot-") && !name.endsWith(SnapshotFiles.STATIC_VOTERS_SUFFIX))) {
                 disk.rename(file, quarantine.resolve(name));
                 disk.syncDirectory(quarantine);
                 disk.syncDirectory(directory);

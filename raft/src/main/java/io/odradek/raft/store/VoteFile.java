@@ -24,7 +24,7 @@ final class VoteFile {
     }
 
     static final String NAME = "quorum-state";
-    private static final Pattern SHAPE = Pattern.compile(
+    private static final Pattern FORMAT = Pattern.compile(
             "(version=[12]\nterm=(\\d+)\nvotedFor=(-?\\d+)\n(?:votedDirectory=([0-9a-f-]{36})\n)?)crc32c=(\\d+)\n");
     private static final int BYTES_MAX = 200;
 
@@ -44,8 +44,8 @@ final class VoteFile {
         if (!exists()) {
             return Vote.NONE;
         }
-        byte[] bytes = Io.readSmall(disk, path, BYTES_MAX);
-        Matcher text = SHAPE.matcher(new String(bytes, StandardCharsets.US_ASCII));
+        byte[] bytes = StoreFiles.readSmall(disk, path, BYTES_MAX);
+        Matcher text = FORMAT.matcher(new String(bytes, StandardCharsets.US_ASCII));
         try {
             if (text.matches() && crc(text.group(1)) == Long.parseLong(text.group(5))) {
                 String directoryId = text.group(4);
@@ -61,14 +61,14 @@ final class VoteFile {
     }
 
     void write(Vote vote) throws IOException {
-        boolean named = !vote.votedDirectory().equals(Voter.NO_DIRECTORY);
-        String text = "version=%d\nterm=%d\nvotedFor=%d\n".formatted(named ? 2 : 1, vote.term(), vote.votedFor());
-        text += named ? "votedDirectory=%s\n".formatted(vote.votedDirectory()) : "";
+        boolean hasDirectoryId = !vote.votedDirectory().equals(Voter.NO_DIRECTORY);
+        String text = "version=%d\nterm=%d\nvotedFor=%d\n".formatted(hasDirectoryId ? 2 : 1, vote.term(), vote.votedFor());
+        text += hasDirectoryId ? "votedDirectory=%s\n".formatted(vote.votedDirectory()) : "";
         byte[] bytes = (text + "crc32c=" + crc(text) + "\n").getBytes(StandardCharsets.US_ASCII);
-        Io.replace(disk, path, bytes);
+        StoreFiles.replace(disk, path, bytes);
     }
 
     private static long crc(String text) {
-        return Io.crc(text.getBytes(StandardCharsets.US_ASCII));
+        return StoreFiles.crc(text.getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -92,7 +92,7 @@ final class CoreHarness {
     }
 
     /** How long this node would still wait. */
-    long patienceMs() {
+    long msUntilDeadline() {
         return (core.nextDeadlineNanos() - now) / 1_000_000;
     }
 
@@ -146,7 +146,7 @@ final class CoreHarness {
         return sends.getFirst();
     }
 
-    boolean did(Class<? extends Output> kind) {
+    boolean emitted(Class<? extends Output> kind) {
         return last.stream().anyMatch(kind::isInstance);
     }
 

@@ -77,7 +77,7 @@ final class RaftLogTest {
     }
 
     @Test
-    void whatIsNotOnTheDiskStaysInMemory() {
+    void entriesThatAreNotFsyncedStayCached() {
         RaftLog log = new RaftLog(0, 0, 100);
         for (int i = 1; i <= 10; i++) {
             log.append(command(i, 1));

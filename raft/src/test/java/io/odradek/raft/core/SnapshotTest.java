@@ -31,7 +31,7 @@ final class SnapshotTest {
         return leader;
     }
 
-    private static void refuseAll(CoreHarness leader) {
+    private static void rejectAll(CoreHarness leader) {
         leader.elapse(150);
         long round = ((AppendRequest) leader.sentTo(3).getFirst()).round();
         leader.receive(3, new AppendResponse(TERM + 1, false, 0, 0, round, NO_DIRECTORY));
@@ -46,9 +46,9 @@ final class SnapshotTest {
     }
 
     @Test
-    void followerThatTheLogDoesNotReachGetsTheSnapshotPieceByPiece() {
+    void followerBehindTheLogStartGetsTheSnapshotInChunks() {
         CoreHarness leader = leaderWithSnapshot();
-        refuseAll(leader);
+        rejectAll(leader);
         assertTrue(leader.last.contains(new Output.ReadSnapshot(3, 3, 3, 0, 256 << 10)));
         leader.step(new Input.SnapshotRead(3, 3, 0, 100, new byte[60]));
         SnapshotChunk sent =
@@ -68,7 +68,7 @@ final class SnapshotTest {
     @Test
     void transferResumesWhereTheFollowerIs() {
         CoreHarness leader = leaderWithSnapshot();
-        refuseAll(leader);
+        rejectAll(leader);
         leader.step(new Input.SnapshotRead(3, 3, 0, 100, new byte[60]));
         // The chunk is lost; the heartbeats after it ask the disk again.
         for (int i = 0; i < 3; i++) {
@@ -82,9 +82,9 @@ final class SnapshotTest {
     }
 
     @Test
-    void snapshotThatWasReplacedIsBegunAnewWithItsSuccessor() {
+    void transferOfAReplacedSnapshotRestartsWithTheNewerOne() {
         CoreHarness leader = leaderWithSnapshot();
-        refuseAll(leader);
+        rejectAll(leader);
         leader.sync();
         leader.receive(2, success(TERM + 1, 5, 1));
         leader.step(new Input.SnapshotTaken(5, TERM + 1, 4));
@@ -116,11 +116,11 @@ final class SnapshotTest {
     }
 
     @Test
-    void receivedSnapshotKeepsALogThatGoesOnFromIt() {
+    void receivedSnapshotKeepsALogThatContinuesIt() {
         CoreHarness node = new CoreHarness(3, TERM, 1, 1, 1, 1, 1, 1, 1, 1, 4, 4, 4);
         node.receive(2, chunk(0, 100));
         node.step(new Input.SnapshotReceived(9, 4, VoterSet.NONE));
-        assertFalse(node.did(Output.ResetLog.class));
+        assertFalse(node.emitted(Output.ResetLog.class));
         assertEquals(11, node.core.log().lastIndex());
         assertEquals(9, node.core.commitIndex());
     }
@@ -134,14 +134,14 @@ final class SnapshotTest {
                 node.onlySend().message());
         node.receive(2, chunk(0, 60));
         node.receive(2, chunk(0, 60));
-        assertFalse(node.did(Output.WriteSnapshot.class));
+        assertFalse(node.emitted(Output.WriteSnapshot.class));
         assertEquals(
                 new SnapshotAck(TERM, 9, 60, false, 8, NO_DIRECTORY),
                 node.onlySend().message());
     }
 
     @Test
-    void halfASnapshotOfAnotherLeaderIsThrownAway() {
+    void partialSnapshotOfAnotherLeaderIsDiscarded() {
         CoreHarness node = new CoreHarness(3, TERM);
         node.receive(2, chunk(0, 60));
         node.receive(3, new SnapshotChunk(TERM + 1, 9, 4, 60, 100, new byte[40], 8));
@@ -151,7 +151,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void damagedSnapshotIsAskedForAgain() {
+    void corruptSnapshotIsRequestedAgain() {
         CoreHarness node = new CoreHarness(3, TERM);
         node.receive(2, chunk(0, 100));
         node.step(new Input.SnapshotDamaged(9, 4));
@@ -161,14 +161,14 @@ final class SnapshotTest {
                 new SnapshotAck(TERM, 9, 0, false, 8, NO_DIRECTORY),
                 node.onlySend().message());
         node.receive(2, chunk(0, 100));
-        assertTrue(node.did(Output.FinishSnapshot.class));
+        assertTrue(node.emitted(Output.FinishSnapshot.class));
     }
 
     @Test
-    void snapshotOfWhatIsCommittedAlreadyIsAcknowledgedUnseen() {
+    void snapshotBelowTheCommitIndexIsAcknowledgedWithoutTransfer() {
         CoreHarness node = new CoreHarness(CoreHarness.config(1, 3), TERM, 9, 1, 1, 1, 1, 1, 1, 1, 1, 4);
         node.receive(2, chunk(0, 60));
-        assertFalse(node.did(Output.BeginSnapshot.class));
+        assertFalse(node.emitted(Output.BeginSnapshot.class));
         assertEquals(
                 new SnapshotAck(TERM, 9, 100, true, 8, NO_DIRECTORY),
                 node.onlySend().message());

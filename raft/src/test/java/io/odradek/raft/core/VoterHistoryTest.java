@@ -27,13 +27,13 @@ final class VoterHistoryTest {
     }
 
     @Test
-    void theLatestCounts() {
+    void theLatestSetIsInEffect() {
         assertEquals(set(1, 2, 3), history.latest());
         assertEquals(9, history.latestIndex());
     }
 
     @Test
-    void truncationBringsBackTheOneBefore() {
+    void truncationRestoresThePreviousSet() {
         history.truncateFrom(9);
         assertEquals(set(1, 2), history.latest());
         history.truncateFrom(1);
@@ -66,8 +66,8 @@ final class VoterHistoryTest {
     }
 
     @Test
-    void whatASnapshotCoversIsForgotten() {
-        history.forgetBefore(8);
+    void setsCoveredByASnapshotAreDropped() {
+        history.dropBefore(8);
         assertEquals(set(1, 2), history.at(6));
         history.truncateFrom(1);
         assertEquals(set(1, 2), history.latest());

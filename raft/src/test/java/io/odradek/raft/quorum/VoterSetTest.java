@@ -23,7 +23,7 @@ final class VoterSetTest {
     private static final VoterSet THREE = new VoterSet(List.of(voter(3, 1), voter(1, 1), voter(2, 1)));
 
     @Test
-    void votersStandInOrderOfTheirIds() {
+    void votersAreSortedById() {
         assertEquals(List.of(1, 2, 3), THREE.voters().stream().map(Voter::id).toList());
     }
 
@@ -37,19 +37,19 @@ final class VoterSetTest {
     }
 
     @Test
-    void anIdCannotComeTwice() {
+    void duplicateIdsAreRejected() {
         assertThrows(IllegalArgumentException.class, () -> new VoterSet(List.of(voter(1, 1), voter(1, 2))));
     }
 
     @Test
-    void bytesBringBackTheSameSet() {
+    void encodingRoundTrips() {
         VoterSet odd = THREE.with(new Voter(900_000, new UUID(-1, -2), "höst", 65_535));
         assertEquals(odd, VoterSetFormat.decode(VoterSetFormat.encode(odd)));
         assertEquals(VoterSet.NONE, VoterSetFormat.decode(VoterSetFormat.encode(VoterSet.NONE)));
     }
 
     @Test
-    void everyTruncationAndEveryAppendageIsRefused() {
+    void truncatedAndTrailingBytesAreRejected() {
         byte[] whole = VoterSetFormat.encode(THREE);
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -65,12 +65,12 @@ final class VoterSetTest {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] whole = VoterSetFormat.encode(THREE);
         for (int i = 0; i < 20_000; i++) {
-            byte[] damaged = whole.clone();
+            byte[] corrupt = whole.clone();
             for (int flips = random.nextInt(1, 4); flips > 0; flips--) {
-                damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
+                corrupt[random.nextInt(corrupt.length)] ^= (byte) (1 << random.nextInt(8));
             }
             try {
-                VoterSetFormat.decode(damaged);
+                VoterSetFormat.decode(corrupt);
             } catch (IllegalArgumentException refused) {
                 assertFalse(String.valueOf(refused.getMessage()).isBlank(), "seed " + seed);
             }
@@ -78,7 +78,7 @@ final class VoterSetTest {
     }
 
     @Test
-    void laterVersionsAreNamed() {
+    void laterFormatVersionsAreReported() {
         byte[] later = VoterSetFormat.encode(THREE);
         later[0] = 2;
         String message = assertThrows(IllegalArgumentException.class, () -> VoterSetFormat.decode(later))
@@ -87,11 +87,11 @@ final class VoterSetTest {
     }
 
     private static Reason reason(VoterChange change) {
-        return VoterChanges.refusal(THREE, change).orElseThrow().reason();
+        return VoterChanges.validate(THREE, change).orElseThrow().reason();
     }
 
     @Test
-    void changesThatMakeNoSenseAreRefusedWithTheirReason() {
+    void invalidChangesAreRejectedWithTheirReason() {
         assertEquals(Reason.DUPLICATE, reason(new VoterChange.Add(voter(2, 1))));
         assertEquals(Reason.DUPLICATE, reason(new VoterChange.Add(voter(2, 2))));
         assertEquals(Reason.NOT_FOUND, reason(new VoterChange.Remove(4, new UUID(4, 1))));
@@ -100,14 +100,14 @@ final class VoterSetTest {
         VoterSet one = new VoterSet(List.of(voter(1, 1)));
         assertEquals(
                 Reason.LAST_VOTER,
-                VoterChanges.refusal(one, new VoterChange.Remove(1, new UUID(1, 1)))
+                VoterChanges.validate(one, new VoterChange.Remove(1, new UUID(1, 1)))
                         .orElseThrow()
                         .reason());
     }
 
     @Test
     void refusalsNameTheVoterTheCauseAndTheNextStep() {
-        String message = VoterChanges.refusal(THREE, new VoterChange.Add(voter(2, 2)))
+        String message = VoterChanges.validate(THREE, new VoterChange.Add(voter(2, 2)))
                 .orElseThrow()
                 .message();
         for (String part : List.of("Controller 2", new UUID(2, 1).toString(), "remove that voter")) {

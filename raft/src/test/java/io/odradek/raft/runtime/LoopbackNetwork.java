@@ -15,10 +15,10 @@ final class LoopbackNetwork {
             @Override
             public void start(Receiver receiver) {
                 nodes.put(self, receiver);
-                nodes.forEach((peer, ear) -> {
+                nodes.forEach((peer, peerReceiver) -> {
                     if (peer != self) {
                         receiver.connected(peer);
-                        ear.connected(self);
+                        peerReceiver.connected(self);
                     }
                 });
             }
@@ -36,6 +36,6 @@ final class LoopbackNetwork {
     /** The process of {@code node} died: its connections are reset. */
     void reset(int node) {
         nodes.remove(node);
-        nodes.values().forEach(ear -> ear.disconnected(node));
+        nodes.values().forEach(peerReceiver -> peerReceiver.disconnected(node));
     }
 }

@@ -91,14 +91,14 @@ final class RaftNodeTest {
             applied = text.isEmpty() ? List.of() : List.of(text.split("\n"));
         }
 
-        <T> T ask(Supplier<T> question) {
-            CompletableFuture<T> answer = new CompletableFuture<>();
-            shard.execute(() -> answer.complete(question.get()));
-            return answer.orTimeout(DEADLINE_MS, TimeUnit.MILLISECONDS).join();
+        <T> T callOnLoop(Supplier<T> supplier) {
+            CompletableFuture<T> result = new CompletableFuture<>();
+            shard.execute(() -> result.complete(supplier.get()));
+            return result.orTimeout(DEADLINE_MS, TimeUnit.MILLISECONDS).join();
         }
 
         void propose(String command) {
-            Proposal outcome = ask(() -> node.propose(leads, command.getBytes(StandardCharsets.UTF_8)));
+            Proposal outcome = callOnLoop(() -> node.propose(leads, command.getBytes(StandardCharsets.UTF_8)));
             assertTrue(outcome instanceof Proposal.Accepted, outcome::toString);
         }
 
@@ -190,7 +190,7 @@ final class RaftNodeTest {
     }
 
     @Test
-    void leadershipIsHandedOverOnRequest() throws IOException {
+    void leadershipIsTransferredOnRequest() throws IOException {
         for (int id = 1; id <= 3; id++) {
             new Member(id, config(id, 3));
         }
@@ -205,11 +205,11 @@ final class RaftNodeTest {
     }
 
     @Test
-    void laggingNodeIsBroughtUpBySnapshot() throws IOException {
-        RaftConfig.Snapshots often = new RaftConfig.Snapshots(4_000, 60_000, 0);
+    void laggingNodeCatchesUpFromASnapshot() throws IOException {
+        RaftConfig.Snapshots frequent = new RaftConfig.Snapshots(4_000, 60_000, 0);
         RaftConfig.Limits small = new RaftConfig.Limits(1000, 8, 4000, 1 << 20, 2000, 2000, 500, 10);
         for (int id = 1; id <= 2; id++) {
-            new Member(id, config(id, 3).withSnapshots(often).withLimits(small));
+            new Member(id, config(id, 3).withSnapshots(frequent).withLimits(small));
         }
         List<String> all = new ArrayList<>();
         Member leader = awaitLeader();
@@ -218,7 +218,7 @@ final class RaftNodeTest {
             all.add("command-" + i);
         }
         awaitApplied(all);
-        new Member(3, config(3, 3).withSnapshots(often).withLimits(small));
+        new Member(3, config(3, 3).withSnapshots(frequent).withLimits(small));
         awaitApplied(all);
         leader.propose("last");
         all.add("last");
@@ -249,7 +249,7 @@ final class RaftNodeTest {
         awaitApplied(List.of("a"));
         leader.propose("b");
         awaitApplied(List.of("a", "b"));
-        RaftStatus status = leader.ask(leader.node::status);
+        RaftStatus status = leader.callOnLoop(leader.node::status);
         assertEquals(
                 List.of(1, 7),
                 status.replicas().stream().map(RaftStatus.Replica::id).toList());
@@ -272,12 +272,12 @@ final class RaftNodeTest {
             Member leader = awaitLeader();
             CompletableFuture<VoterChange.Outcome> outcome = new CompletableFuture<>();
             leader.shard.execute(() -> leader.node.changeVoters(change, outcome::complete));
-            VoterChange.Outcome told =
+            VoterChange.Outcome result =
                     outcome.orTimeout(DEADLINE_MS, TimeUnit.MILLISECONDS).join();
-            if (told instanceof VoterChange.Outcome.Done) {
+            if (result instanceof VoterChange.Outcome.Done) {
                 return;
             }
-            assertTrue(System.nanoTime() - deadline < 0, told::toString);
+            assertTrue(System.nanoTime() - deadline < 0, result::toString);
             LockSupport.parkNanos(10_000_000);
         }
     }
@@ -296,7 +296,7 @@ final class RaftNodeTest {
         }
         awaitApplied(all);
         Member first = awaitLeader();
-        assertEquals(3, first.ask(first.node::status).voters().size());
+        assertEquals(3, first.callOnLoop(first.node::status).voters().size());
         change(new VoterChange.Remove(first.id, new UUID(first.id, 1)));
         await("another leads", () -> first.leads == -1 && awaitLeader() != first);
         Member second = awaitLeader();
@@ -307,11 +307,11 @@ final class RaftNodeTest {
         second.propose("alone");
         all.add("alone");
         awaitApplied(all);
-        assertEquals(List.of(member(second.id)), second.ask(second.node::status).voters());
+        assertEquals(List.of(member(second.id)), second.callOnLoop(second.node::status).voters());
         // All of it is remembered, by who has the vote and by who has not.
         second.kill();
-        Member again = new Member(second.id, joining(second.id, List.of()));
-        await("it leads again", () -> again.leads != -1);
-        assertEquals(List.of(member(second.id)), again.ask(again.node::status).voters());
+        Member restarted = new Member(second.id, joining(second.id, List.of()));
+        await("it leads again", () -> restarted.leads != -1);
+        assertEquals(List.of(member(second.id)), restarted.callOnLoop(restarted.node::status).voters());
     }
 }

@@ -88,7 +88,7 @@ final class ShardThreadTest {
     }
 
     @Test
-    void escapedExceptionIsReportedAndTheShardGoesOn() {
+    void escapedExceptionIsReportedAndTheLoopContinues() {
         IllegalStateException problem = new IllegalStateException("planned");
         shard.execute(() -> {
             throw problem;

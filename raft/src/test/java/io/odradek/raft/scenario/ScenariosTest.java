@@ -39,14 +39,14 @@ final class ScenariosTest {
     }
 
     private static void run(Path file) throws IOException {
-        Stage stage = new Stage();
+        ScenarioRunner runner = new ScenarioRunner();
         StringBuilder found = new StringBuilder();
         for (Block block : parse(Files.readAllLines(file))) {
             if (!found.isEmpty()) {
                 found.append('\n');
             }
             block.commands.forEach(command -> found.append(command).append('\n'));
-            found.append(DASHES).append('\n').append(stage.play(block.commands));
+            found.append(DASHES).append('\n').append(runner.play(block.commands));
         }
         if (System.getProperty("odradek.rewrite") != null) {
             Files.writeString(file, found);

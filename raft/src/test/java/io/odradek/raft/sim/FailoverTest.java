@@ -15,19 +15,19 @@ final class FailoverTest {
     private static final int RUNS = 100;
     private static final long MS = 1_000_000;
 
-    private static Simulation healthy(long seed) {
-        Simulation simulation = new Simulation(seed, Swarm.calm(), SimNode.Bugs.NONE, Set.of(), false);
+    private static RaftSimulation healthy(long seed) {
+        RaftSimulation simulation = new RaftSimulation(seed, RaftSwarmOptions.calm(), SimNode.Bugs.NONE, Set.of(), false);
         simulation.begin();
         simulation.scheduler().run(3000 * MS);
         assertNotEquals(-1, simulation.leader(), "seed " + seed);
         return simulation;
     }
 
-    private static SimNode node(Simulation simulation, int id) {
+    private static SimNode node(RaftSimulation simulation, int id) {
         return simulation.nodes().get(id - 1);
     }
 
-    private static long untilNewLeader(Simulation simulation, int old) {
+    private static long untilNewLeader(RaftSimulation simulation, int old) {
         long begun = simulation.scheduler().nowNanos();
         while (simulation.leader() == -1 || simulation.leader() == old) {
             simulation.scheduler().run(MS);
@@ -41,7 +41,7 @@ final class FailoverTest {
     private static long[] gapsAfterKill(boolean reset) {
         return LongStream.range(0, RUNS)
                 .map(seed -> {
-                    Simulation simulation = healthy(seed);
+                    RaftSimulation simulation = healthy(seed);
                     long jitter = new SplittableRandom(seed).nextLong(150 * MS);
                     simulation.scheduler().run(jitter);
                     int leader = simulation.leader();
@@ -77,9 +77,9 @@ final class FailoverTest {
     }
 
     @Test
-    void leadershipChangesHandsInAFewRoundTrips() {
+    void leadershipTransferTakesAFewRoundTrips() {
         for (long seed = 0; seed < 20; seed++) {
-            Simulation simulation = healthy(seed);
+            RaftSimulation simulation = healthy(seed);
             int leader = simulation.leader();
             boolean[] done = {false};
             node(simulation, leader).onShard(raft -> raft.transferLeadership(() -> done[0] = true));
@@ -92,7 +92,7 @@ final class FailoverTest {
     @Test
     void oneBrokenConnectionDisturbsNoHealthyLeader() {
         for (long seed = 0; seed < 20; seed++) {
-            Simulation simulation = healthy(seed);
+            RaftSimulation simulation = healthy(seed);
             int leader = simulation.leader();
             int follower = leader % 3 + 1;
             for (int i = 0; i < 20; i++) {
@@ -107,7 +107,7 @@ final class FailoverTest {
     @Test
     void freshQuorumElectsItsFirstLeaderAtOnce() {
         for (long seed = 0; seed < 20; seed++) {
-            Simulation simulation = new Simulation(seed, Swarm.calm(), SimNode.Bugs.NONE, Set.of(), false);
+            RaftSimulation simulation = new RaftSimulation(seed, RaftSwarmOptions.calm(), SimNode.Bugs.NONE, Set.of(), false);
             simulation.begin();
             assertTrue(untilNewLeader(simulation, -1) < 500, "seed " + seed);
         }

@@ -14,11 +14,11 @@ import java.util.Map;
  */
 final class LogMatching implements Checker {
 
-    private record Place(long index, int term) {}
+    private record EntryId(long index, int term) {}
 
     private record Content(int previousTerm, Entry entry) {}
 
-    private final Map<Place, Content> seen = new HashMap<>();
+    private final Map<EntryId, Content> seen = new HashMap<>();
 
     @Override
     public void stepped(int id, RaftCore core, Input input, List<Output> outputs) {
@@ -35,7 +35,7 @@ final class LogMatching implements Checker {
 
     private void check(int id, Content content) {
         Entry entry = content.entry;
-        Content other = seen.putIfAbsent(new Place(entry.index(), entry.term()), content);
+        Content other = seen.putIfAbsent(new EntryId(entry.index(), entry.term()), content);
         if (other != null && !other.equals(content)) {
             throw new Violation("node %d appends %s where another had %s".formatted(id, content, other));
         }

@@ -18,30 +18,30 @@ import org.junit.jupiter.api.Test;
  */
 final class MutationTest {
 
-    private record Mutation(String bug, SimNode.Bugs planted, UnaryOperator<Swarm> world, int seedsMax) {}
+    private record Mutation(String bug, SimNode.Bugs planted, UnaryOperator<RaftSwarmOptions> world, int seedsMax) {}
 
-    private static Mutation flaw(Flaw flaw, UnaryOperator<Swarm> world, int seedsMax) {
+    private static Mutation flaw(Flaw flaw, UnaryOperator<RaftSwarmOptions> world, int seedsMax) {
         String name = flaw.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return new Mutation(name, PlantedBugs.flaw(flaw), world, seedsMax);
     }
 
     private static final List<Mutation> MUTATIONS = List.of(
-            new Mutation("answers before the sync", PlantedBugs.answersBeforeSync(), Swarm::withManyCrashes, 50),
-            new Mutation("vote not persisted", PlantedBugs.forgetsVotes(), Swarm::withManyElections, 400),
-            new Mutation("grants every vote", PlantedBugs.grantsEveryVote(), Swarm::withManyCrashes, 100),
-            new Mutation("tampers with entries", PlantedBugs.tampersWithEntries(), Swarm::withManyCrashes, 20),
+            new Mutation("answers before the sync", PlantedBugs.acknowledgesBeforeFsync(), RaftSwarmOptions::withManyCrashes, 50),
+            new Mutation("vote not persisted", PlantedBugs.forgetsVotes(), RaftSwarmOptions::withManyElections, 400),
+            new Mutation("grants every vote", PlantedBugs.grantsEveryVote(), RaftSwarmOptions::withManyCrashes, 100),
+            new Mutation("tampers with entries", PlantedBugs.tampersWithEntries(), RaftSwarmOptions::withManyCrashes, 20),
             new Mutation(
-                    "vouches for rounds not yet asked", PlantedBugs.vouchesForTheFuture(), Swarm::withOnlyPauses, 100),
-            flaw(Flaw.CHANGES_BEFORE_OWN_TERM_COMMIT, Swarm::withManyChanges, 50),
-            flaw(Flaw.CHANGES_TWO_AT_ONCE, Swarm::withManyChanges, 50),
-            flaw(Flaw.REMOVED_LEADER_COUNTS_ITSELF, Swarm::withManyChanges, 100),
-            flaw(Flaw.KEEPS_TRUNCATED_VOTERS, Swarm::withManyChanges, 200),
-            flaw(Flaw.VOTES_WITH_ANY_DIRECTORY, Swarm::withLostDisks, 400),
-            flaw(Flaw.KNOWS_FIXED_VOTERS_BY_ID, swarm -> swarm.withExchangedDisks(3), 300),
-            flaw(Flaw.ACCEPTS_STALE_TERM, Swarm::withManyCuts, 100),
-            flaw(Flaw.SKIPS_TRUNCATION, Swarm::withManyCuts, 50),
-            flaw(Flaw.COMMITS_OLDER_TERMS_BY_COUNTING, Swarm::withManyCuts, 100),
-            flaw(Flaw.VOTES_FOR_ANY_LOG, Swarm::withManyCrashes, 100));
+                    "vouches for rounds not yet asked", PlantedBugs.acknowledgesFutureRounds(), RaftSwarmOptions::withOnlyPauses, 100),
+            flaw(Flaw.CHANGES_BEFORE_OWN_TERM_COMMIT, RaftSwarmOptions::withManyChanges, 50),
+            flaw(Flaw.CHANGES_TWO_AT_ONCE, RaftSwarmOptions::withManyChanges, 50),
+            flaw(Flaw.REMOVED_LEADER_COUNTS_ITSELF, RaftSwarmOptions::withManyChanges, 100),
+            flaw(Flaw.KEEPS_TRUNCATED_VOTERS, RaftSwarmOptions::withManyChanges, 200),
+            flaw(Flaw.VOTES_WITH_ANY_DIRECTORY, RaftSwarmOptions::withLostDisks, 400),
+            flaw(Flaw.KNOWS_FIXED_VOTERS_BY_ID, swarm -> swarm.withReplacedDisks(3), 300),
+            flaw(Flaw.ACCEPTS_STALE_TERM, RaftSwarmOptions::withManyCuts, 100),
+            flaw(Flaw.SKIPS_TRUNCATION, RaftSwarmOptions::withManyCuts, 50),
+            flaw(Flaw.COMMITS_OLDER_TERMS_BY_COUNTING, RaftSwarmOptions::withManyCuts, 100),
+            flaw(Flaw.VOTES_FOR_ANY_LOG, RaftSwarmOptions::withManyCrashes, 100));
 
     private record Search(Mutation mutation, String finder, int seeds) {}
 
@@ -73,9 +73,9 @@ final class MutationTest {
     }
 
     private static String run(Mutation mutation, long seed) {
-        Swarm swarm = mutation.world.apply(Swarm.draw(new SplittableRandom(seed)));
+        RaftSwarmOptions swarm = mutation.world.apply(RaftSwarmOptions.draw(new SplittableRandom(seed)));
         try {
-            new Simulation(seed, swarm, mutation.planted, Set.of(), false).run();
+            new RaftSimulation(seed, swarm, mutation.planted, Set.of(), false).run();
             return "nobody";
         } catch (SimulationFailure failure) {
             return failure.property();

@@ -25,11 +25,11 @@ final class PlantedBugs {
     private PlantedBugs() {}
 
     /** Nodes answer before anything is on their disk: {@code sync} returns at once. */
-    static SimNode.Bugs answersBeforeSync() {
+    static SimNode.Bugs acknowledgesBeforeFsync() {
         return new SimNode.Bugs() {
             @Override
             public Disk disk(Disk real) {
-                return new LyingDisk(real);
+                return new NoFsyncDisk(real);
             }
         };
     }
@@ -49,21 +49,21 @@ final class PlantedBugs {
         return new SimNode.Bugs() {
             @Override
             public Disk disk(Disk real) {
-                return new ForgetfulDisk(real);
+                return new VoteDroppingDisk(real);
             }
         };
     }
 
     /** Nodes grant every vote, however often they are asked in a term. */
     static SimNode.Bugs grantsEveryVote() {
-        return saying(message -> message instanceof RaftMessage.VoteResponse(int term, boolean pre, boolean _, UUID _)
+        return rewritingMessages(message -> message instanceof RaftMessage.VoteResponse(int term, boolean pre, boolean _, UUID _)
                 ? new RaftMessage.VoteResponse(term, pre, true, RaftStatus.Voter.NO_DIRECTORY)
                 : message);
     }
 
     /** Nodes change entries on their way out. */
     static SimNode.Bugs tampersWithEntries() {
-        return saying(message -> message instanceof RaftMessage.AppendRequest request && request.round() % 50 == 0
+        return rewritingMessages(message -> message instanceof RaftMessage.AppendRequest request && request.round() % 50 == 0
                 ? tampered(request)
                 : message);
     }
@@ -82,15 +82,15 @@ final class PlantedBugs {
     }
 
     /** Nodes vouch for rounds that nobody asked them about yet. */
-    static SimNode.Bugs vouchesForTheFuture() {
-        return saying(message -> message
+    static SimNode.Bugs acknowledgesFutureRounds() {
+        return rewritingMessages(message -> message
                         instanceof
                         RaftMessage.AppendResponse(int term, boolean ok, long match, int hint, long _, UUID dir)
                 ? new RaftMessage.AppendResponse(term, ok, match, hint, 1L << 40, dir)
                 : message);
     }
 
-    private static SimNode.Bugs saying(UnaryOperator<RaftMessage> lie) {
+    private static SimNode.Bugs rewritingMessages(UnaryOperator<RaftMessage> rewrite) {
         return new SimNode.Bugs() {
             @Override
             public RaftTransport transport(RaftTransport real) {
@@ -102,7 +102,7 @@ final class PlantedBugs {
 
                     @Override
                     public void send(int to, RaftMessage message) {
-                        real.send(to, lie.apply(message));
+                        real.send(to, rewrite.apply(message));
                     }
 
                     @Override
@@ -119,8 +119,8 @@ final class PlantedBugs {
         };
     }
 
-    private static final class LyingDisk extends WrappedDisk {
-        LyingDisk(Disk real) {
+    private static final class NoFsyncDisk extends WrappedDisk {
+        NoFsyncDisk(Disk real) {
             super(real);
         }
 
@@ -129,14 +129,14 @@ final class PlantedBugs {
             // With a log-end file, the node would notice what it has lost.
             DiskFile file = super.open(path.endsWith("log-end") ? path.resolveSibling("unused") : path, mode);
             // The head of a log file is honest, so that not every run ends in a damaged file.
-            return path.toString().endsWith(".raftlog") ? new LyingFile(file) : file;
+            return path.toString().endsWith(".raftlog") ? new NoFsyncFile(file) : file;
         }
     }
 
-    private static final class LyingFile extends WrappedDisk.File {
+    private static final class NoFsyncFile extends WrappedDisk.File {
         private int syncs;
 
-        LyingFile(DiskFile real) {
+        NoFsyncFile(DiskFile real) {
             super(real);
         }
 
@@ -148,21 +148,21 @@ final class PlantedBugs {
         }
     }
 
-    private static final class ForgetfulDisk extends WrappedDisk {
-        ForgetfulDisk(Disk real) {
+    private static final class VoteDroppingDisk extends WrappedDisk {
+        VoteDroppingDisk(Disk real) {
             super(real);
         }
 
         @Override
         public DiskFile open(Path path, Mode mode) throws IOException {
             DiskFile file = super.open(path, mode);
-            return path.toString().endsWith("quorum-state.tmp") ? new VoteWithoutName(file) : file;
+            return path.toString().endsWith("quorum-state.tmp") ? new VoteDroppingFile(file) : file;
         }
     }
 
     /** Writes what the vote file would say had nobody got the vote. */
-    private static final class VoteWithoutName extends WrappedDisk.File {
-        VoteWithoutName(DiskFile real) {
+    private static final class VoteDroppingFile extends WrappedDisk.File {
+        VoteDroppingFile(DiskFile real) {
             super(real);
         }
 

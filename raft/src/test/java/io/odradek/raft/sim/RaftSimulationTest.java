@@ -30,11 +30,11 @@ final class RaftSimulationTest {
         long applied = 0;
         Map<String, Long> events = new TreeMap<>();
         long begun = System.nanoTime();
-        List<Simulation.Outcome> outcomes = LongStream.range(first, first + count)
+        List<RaftSimulation.Outcome> outcomes = LongStream.range(first, first + count)
                 .parallel()
-                .mapToObj(seed -> new Simulation(seed).run())
+                .mapToObj(seed -> new RaftSimulation(seed).run())
                 .toList();
-        for (Simulation.Outcome outcome : outcomes) {
+        for (RaftSimulation.Outcome outcome : outcomes) {
             applied += outcome.applied();
             outcome.events().forEach((event, times) -> events.merge(event, times, Long::sum));
         }
@@ -70,19 +70,19 @@ final class RaftSimulationTest {
 
     /** The world in which {@link MutationTest} finds voters that are known by their ids alone. */
     @Test
-    void exchangedDisksOfFixedVotersAreTakenInAndLoseNothing() {
-        long exchanged = 0;
+    void replacedDisksOfStaticVotersAreAdmittedWithoutDataLoss() {
+        long replaced = 0;
         for (long seed = 1; seed <= Long.getLong("odradek.exchanges", 60); seed++) {
             int voters = 2 + (int) (seed % 4);
-            Swarm swarm = Swarm.draw(new SplittableRandom(seed)).withExchangedDisks(voters);
-            Simulation.Outcome outcome = new Simulation(seed, swarm, SimNode.Bugs.NONE, Set.of(), false).run();
-            exchanged += outcome.faults().getOrDefault("disk lost", 0L);
+            RaftSwarmOptions swarm = RaftSwarmOptions.draw(new SplittableRandom(seed)).withReplacedDisks(voters);
+            RaftSimulation.Outcome outcome = new RaftSimulation(seed, swarm, SimNode.Bugs.NONE, Set.of(), false).run();
+            replaced += outcome.faults().getOrDefault("disk lost", 0L);
         }
-        assertTrue(exchanged > 60, "hardly any disk was exchanged: " + exchanged);
+        assertTrue(replaced > 60, "hardly any disk was exchanged: " + replaced);
     }
 
-    private static Simulation.Outcome reconciled(long seed) {
-        return new Simulation(seed, true).run();
+    private static RaftSimulation.Outcome reconciled(long seed) {
+        return new RaftSimulation(seed, true).run();
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class SimNetwork<M> {
 
     private record Link(int from, int to) {}
 
-    private record Member<M>(SimProcess process, Endpoint<M> ear) {}
+    private record Member<M>(SimProcess process, Endpoint<M> endpoint) {}
 
     private final Scheduler scheduler;
     private final RandomGenerator random;
@@ -54,8 +54,8 @@ public final class SimNetwork<M> {
         quality = other;
     }
 
-    public void join(int id, SimProcess process, Endpoint<M> ear) {
-        Member<M> member = new Member<>(process, ear);
+    public void join(int id, SimProcess process, Endpoint<M> endpoint) {
+        Member<M> member = new Member<>(process, endpoint);
         members.put(id, member);
         for (int peer : List.copyOf(members.keySet())) {
             if (peer != id && connects(id, peer)) {
@@ -73,15 +73,15 @@ public final class SimNetwork<M> {
         members.remove(id);
         for (int peer : List.copyOf(members.keySet())) {
             if (reset && connects(id, peer)) {
-                tell(peer, ear -> ear.disconnected(id));
+                notifyLater(peer, endpoint -> endpoint.disconnected(id));
             }
         }
     }
 
     /** Breaks the connection between two nodes; it is made again at once unless it is cut. */
     public void reset(int a, int b) {
-        tell(a, ear -> ear.disconnected(b));
-        tell(b, ear -> ear.disconnected(a));
+        notifyLater(a, endpoint -> endpoint.disconnected(b));
+        notifyLater(b, endpoint -> endpoint.disconnected(a));
         if (connects(a, b)) {
             tellConnected(a, b);
         }
@@ -126,25 +126,25 @@ public final class SimNetwork<M> {
         scheduler.after(arrival - scheduler.nowNanos(), () -> {
             Member<M> member = members.get(to);
             if (member != null && !cut.contains(link)) {
-                member.process.run(() -> member.ear.received(from, message));
+                member.process.run(() -> member.endpoint.received(from, message));
             }
         });
     }
 
-    private interface News<M> {
-        void tell(Endpoint<M> ear);
+    private interface ConnectionEvent<M> {
+        void notifyLater(Endpoint<M> endpoint);
     }
 
     private void tellConnected(int a, int b) {
-        tell(a, ear -> ear.connected(b));
-        tell(b, ear -> ear.connected(a));
+        notifyLater(a, endpoint -> endpoint.connected(b));
+        notifyLater(b, endpoint -> endpoint.connected(a));
     }
 
-    private void tell(int to, News<M> news) {
+    private void notifyLater(int to, ConnectionEvent<M> event) {
         scheduler.after(delay(), () -> {
             Member<M> member = members.get(to);
             if (member != null) {
-                member.process.run(() -> news.tell(member.ear));
+                member.process.run(() -> event.notifyLater(member.endpoint));
             }
         });
     }

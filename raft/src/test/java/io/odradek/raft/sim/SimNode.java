@@ -38,7 +38,7 @@ final class SimNode {
 
     final int id;
     SimDisk disk;
-    private final Simulation simulation;
+    private final RaftSimulation simulation;
     private RaftConfig config;
     private int disks = 1;
 
@@ -46,7 +46,7 @@ final class SimNode {
     private @Nullable Map<Path, byte[]> backup;
 
     /** A bit was flipped on it: to stop because of that is right. */
-    private boolean damaged;
+    private boolean corrupt;
 
     private long stalledUntilNanos;
     private final SplittableRandom random;
@@ -62,7 +62,7 @@ final class SimNode {
 
     private @Nullable Shard shard;
 
-    SimNode(Simulation simulation, RaftConfig config, SplittableRandom random) {
+    SimNode(RaftSimulation simulation, RaftConfig config, SplittableRandom random) {
         this.simulation = simulation;
         this.config = config;
         this.id = config.nodeId();
@@ -80,7 +80,7 @@ final class SimNode {
      */
     void replaceDisk() {
         crash(random.nextBoolean());
-        damaged = false;
+        corrupt = false;
         disks++;
         disk = new SimDisk(random.split());
         backup = null;
@@ -97,7 +97,7 @@ final class SimNode {
                     config.limits(),
                     config.snapshots());
         } else {
-            simulation.custody().exchanged(this);
+            simulation.diskFaultGuard().onReplaced(this);
         }
         startLater();
     }
@@ -106,12 +106,12 @@ final class SimNode {
      * Comes back with the copy of its disk that was made when it was down once; false when there is
      * none yet.
      */
-    boolean setBack() {
+    boolean restoreOlderDisk() {
         Map<Path, byte[]> copy = backup;
-        if (copy == null || damaged) {
+        if (copy == null || corrupt) {
             return false;
         }
-        simulation.custody().setBack(this);
+        simulation.diskFaultGuard().onRestoredOlder(this);
         crash(random.nextBoolean());
         disk = new SimDisk(random.split());
         try {
@@ -183,7 +183,7 @@ final class SimNode {
                 size = file.size();
             }
             disk.flipBit(victim, random.nextLong(size * 8));
-            damaged = true;
+            corrupt = true;
             return true;
         } catch (SimulatedCrash | IOException armed) {
             // Another fault struck here instead.
@@ -220,8 +220,8 @@ final class SimNode {
                 .toList();
     }
 
-    boolean isDamaged() {
-        return damaged;
+    boolean isCorrupt() {
+        return corrupt;
     }
 
     /** The disk hangs until then. */
@@ -235,12 +235,12 @@ final class SimNode {
 
     /** Begins a new life. A crash while it recovers leaves it down. */
     void start() {
-        Swarm swarm = simulation.swarm();
+        RaftSwarmOptions swarm = simulation.swarm();
         double drift = 1 + (random.nextDouble() - 0.5) * swarm.clockDrift();
-        SimProcess born = new SimProcess(simulation.scheduler(), drift);
-        SimMachine state = new SimMachine(new Watcher());
-        Shard loop = born.newShard();
-        process = born;
+        SimProcess newProcess = new SimProcess(simulation.scheduler(), drift);
+        SimMachine state = new SimMachine(new AppliedListener());
+        Shard loop = newProcess.newShard();
+        process = newProcess;
         machine = state;
         shard = loop;
         try {
@@ -250,8 +250,8 @@ final class SimNode {
                     new RaftNode.Ground(
                             simulation.bugs().disk(disk),
                             loop,
-                            io(born),
-                            simulation.bugs().transport(new Port(born)),
+                            io(newProcess),
+                            simulation.bugs().transport(new SimTransport(newProcess)),
                             random.split(),
                             this::fatal),
                     new Trace());
@@ -274,8 +274,8 @@ final class SimNode {
         }
     }
 
-    private Executor io(SimProcess born) {
-        Executor lane = born.newLane(() -> {
+    private Executor io(SimProcess newProcess) {
+        Executor lane = newProcess.newLane(() -> {
             long stall = stalledUntilNanos - simulation.scheduler().nowNanos();
             return Math.max(0, stall) + random.nextLong(20_000, simulation.slowestIoNanos() + 1);
         });
@@ -300,7 +300,7 @@ final class SimNode {
         if (disk.isDown()) {
             return;
         }
-        if (damaged && problem instanceof CorruptStoreException) {
+        if (corrupt && problem instanceof CorruptStoreException) {
             simulation.count("damage found");
             replaceDisk();
             return;
@@ -325,7 +325,7 @@ final class SimNode {
         machine = null;
         shard = null;
         disk.crash();
-        if (simulation.swarm().faults().setBacks() > 0 && !damaged && random.nextInt(3) == 0) {
+        if (simulation.swarm().faults().olderDiskRestores() > 0 && !corrupt && random.nextInt(3) == 0) {
             backUp();
         }
     }
@@ -346,21 +346,21 @@ final class SimNode {
      * This node's place in the network during one life. It reaches whom it was told of, who wrote
      * to it, and the bootstrap servers behind negative numbers.
      */
-    private final class Port implements RaftTransport {
-        private final SimProcess life;
-        private final Set<Integer> heard = new HashSet<>();
+    private final class SimTransport implements RaftTransport {
+        private final SimProcess incarnation;
+        private final Set<Integer> contacted = new HashSet<>();
         private Set<Integer> reachable = Set.of();
 
-        Port(SimProcess life) {
-            this.life = life;
+        SimTransport(SimProcess incarnation) {
+            this.incarnation = incarnation;
         }
 
         @Override
         public void start(Receiver receiver) {
-            simulation.network().join(id, life, new SimNetwork.Endpoint<>() {
+            simulation.network().join(id, incarnation, new SimNetwork.Endpoint<>() {
                 @Override
                 public void received(int from, RaftMessage message) {
-                    heard.add(from);
+                    contacted.add(from);
                     receiver.received(from, message);
                 }
 
@@ -380,7 +380,7 @@ final class SimNode {
         public void send(int to, RaftMessage message) {
             if (to < 0) {
                 simulation.network().send(id, -to, message);
-            } else if (reachable.contains(to) || heard.contains(to)) {
+            } else if (reachable.contains(to) || contacted.contains(to)) {
                 simulation.network().send(id, to, message);
             }
         }
@@ -400,7 +400,7 @@ final class SimNode {
         }
     }
 
-    private final class Watcher implements SimMachine.Listener {
+    private final class AppliedListener implements SimMachine.Listener {
         @Override
         public void applied(long index, int term, long historyHash) {
             simulation.applied(id, index, term, historyHash);

@@ -13,7 +13,7 @@ public final class SimProcess {
 
     private final Scheduler scheduler;
     private final double clockRate;
-    private final ArrayDeque<Runnable> held = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> deferred = new ArrayDeque<>();
     private boolean alive = true;
     private boolean paused;
 
@@ -36,7 +36,7 @@ public final class SimProcess {
     /** Nothing of it ever runs again. */
     public void kill() {
         alive = false;
-        held.clear();
+        deferred.clear();
     }
 
     public void pause() {
@@ -46,8 +46,8 @@ public final class SimProcess {
     /** What would have happened meanwhile happens now. */
     public void resume() {
         paused = false;
-        while (alive && !paused && !held.isEmpty()) {
-            held.poll().run();
+        while (alive && !paused && !deferred.isEmpty()) {
+            deferred.poll().run();
         }
     }
 
@@ -57,7 +57,7 @@ public final class SimProcess {
             return;
         }
         if (paused) {
-            held.add(task);
+            deferred.add(task);
         } else {
             task.run();
         }

@@ -66,8 +66,8 @@ public final class SimulationMain {
 
     private void replayOne() {
         try {
-            Simulation.Outcome first = new Simulation(replay, true).run();
-            Simulation.Outcome second = new Simulation(replay, true).run();
+            RaftSimulation.Outcome first = new RaftSimulation(replay, true).run();
+            RaftSimulation.Outcome second = new RaftSimulation(replay, true).run();
             System.out.println(first);
             if (first.traceHash() != second.traceHash()) {
                 System.out.println("Seed " + replay + " gave two different runs.");
@@ -83,7 +83,7 @@ public final class SimulationMain {
         long begun = System.nanoTime();
         for (long seed = from; seed < from + seeds; seed++) {
             try {
-                Simulation.Outcome outcome = new Simulation(seed).run();
+                RaftSimulation.Outcome outcome = new RaftSimulation(seed).run();
                 applied += outcome.applied();
                 virtualNanos += outcome.virtualNanos();
                 outcome.faults().forEach((kind, times) -> faults.merge(kind, times, Long::sum));

@@ -36,10 +36,10 @@ final class RaftStoreTest {
     private static final VoterSet VOTERS = new VoterSet(List.of(new Voter(7, new UUID(1, 2), "c7.example", 9093)));
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(3));
-    private final Found found = new Found();
+    private final RecoveredEntries found = new RecoveredEntries();
 
     /** What recovery showed. */
-    private static final class Found implements LogVisitor {
+    private static final class RecoveredEntries implements LogVisitor {
         long baseIndex;
         int baseTerm;
         final List<Entry> entries = new ArrayList<>();
@@ -82,16 +82,16 @@ final class RaftStoreTest {
     }
 
     @Test
-    void whatWasSyncedIsThereAfterACrash() throws IOException {
+    void fsyncedEntriesSurviveACrash() throws IOException {
         RaftStore store = open();
         store.saveVote(4, 2, NO_DIRECTORY);
         append(store, 1, 50, 4);
         store.sync();
         append(store, 51, 60, 4);
         disk.crash();
-        RaftStore again = open();
-        assertEquals(4, again.recoveredTerm());
-        assertEquals(2, again.recoveredVote());
+        RaftStore reopened = open();
+        assertEquals(4, reopened.recoveredTerm());
+        assertEquals(2, reopened.recoveredVote());
         assertTrue(found.lastIndex() >= 50, "last is " + found.lastIndex());
         for (int i = 0; i < 50; i++) {
             assertEquals(entry(i + 1, 4), found.entries.get(i));
@@ -100,27 +100,27 @@ final class RaftStoreTest {
     }
 
     @Test
-    void whatAFailedSyncLeftInThePageCacheIsOnTheDiskOnceItIsRecovered() throws IOException {
+    void recoveryPersistsWhatAFailedFsyncLeftInThePageCache() throws IOException {
         for (int seed = 0; seed < 40; seed++) {
-            SimDisk unlucky = new SimDisk(new SplittableRandom(seed));
-            RaftStore store = RaftStore.open(unlucky, DIRECTORY, 1 << 20, found);
+            SimDisk faultyDisk = new SimDisk(new SplittableRandom(seed));
+            RaftStore store = RaftStore.open(faultyDisk, DIRECTORY, 1 << 20, found);
             store.saveVote(1, 1, NO_DIRECTORY);
             append(store, 1, 40, 1);
-            unlucky.failNext(SimDisk.Operation.SYNC, 1);
+            faultyDisk.failNext(SimDisk.Operation.SYNC, 1);
             assertThrows(IOException.class, store::sync);
-            unlucky.kill();
-            RaftStore again = RaftStore.open(unlucky, DIRECTORY, 1 << 20, found);
+            faultyDisk.kill();
+            RaftStore reopened = RaftStore.open(faultyDisk, DIRECTORY, 1 << 20, found);
             assertEquals(40, found.lastIndex());
-            append(again, 41, 42, 1);
-            again.sync();
-            unlucky.crash();
-            RaftStore.open(unlucky, DIRECTORY, 1 << 20, found);
+            append(reopened, 41, 42, 1);
+            reopened.sync();
+            faultyDisk.crash();
+            RaftStore.open(faultyDisk, DIRECTORY, 1 << 20, found);
             assertEquals(42, found.lastIndex(), "seed " + seed);
         }
     }
 
     @Test
-    void tornTailIsCutAtTheLastWholeEntry() throws IOException {
+    void tornTailIsTruncatedAtTheLastCompleteEntry() throws IOException {
         RaftStore store = open();
         store.saveVote(1, 1, NO_DIRECTORY);
         append(store, 1, 3, 1);
@@ -131,16 +131,16 @@ final class RaftStoreTest {
         try (DiskFile log = disk.open(file, Disk.Mode.READ_WRITE)) {
             log.truncate(log.size() - 2);
         }
-        RaftStore again = open();
+        RaftStore reopened = open();
         assertEquals(3, found.lastIndex());
-        again.append(List.of(entry(4, 1)), 1);
-        again.sync();
+        reopened.append(List.of(entry(4, 1)), 1);
+        reopened.sync();
         open();
         assertEquals(4, found.lastIndex());
     }
 
     @Test
-    void damagedMiddleIsRefusedWithFileAndPosition() throws IOException {
+    void corruptionInTheMiddleFailsWithFileAndPosition() throws IOException {
         RaftStore store = open();
         store.saveVote(1, 1, NO_DIRECTORY);
         append(store, 1, 3, 1);
@@ -150,17 +150,17 @@ final class RaftStoreTest {
         store.close();
         Path file = files(".raftlog").getFirst();
         long entryBytes = EntryFormat.sizeOf(entry(1, 1));
-        long second = Segment.HEAD_BYTES + entryBytes;
-        disk.flipBit(file, (second + EntryFormat.HEAD_BYTES) * 8);
-        CorruptStoreException refused = assertThrows(CorruptStoreException.class, () -> open());
-        assertEquals(file, refused.file());
-        assertEquals(second, refused.position());
-        String message = String.valueOf(refused.getMessage());
+        long second = RaftLogSegment.HEADER_BYTES + entryBytes;
+        disk.flipBit(file, (second + EntryFormat.HEADER_BYTES) * 8);
+        CorruptStoreException failure = assertThrows(CorruptStoreException.class, () -> open());
+        assertEquals(file, failure.file());
+        assertEquals(second, failure.position());
+        String message = String.valueOf(failure.getMessage());
         assertTrue(message.contains("entry 2 is unreadable"), message);
     }
 
     @Test
-    void damageInAnOlderFileIsRefused() throws IOException {
+    void corruptionInAnOlderSegmentFails() throws IOException {
         RaftStore store = open();
         store.saveVote(1, 1, NO_DIRECTORY);
         append(store, 1, 40, 1);
@@ -178,12 +178,12 @@ final class RaftStoreTest {
         append(store, 1, 3, 3);
         store.close();
         disk.delete(DIRECTORY.resolve("quorum-state"));
-        CorruptStoreException refused = assertThrows(CorruptStoreException.class, () -> open());
-        assertTrue(String.valueOf(refused.getMessage()).contains("quorum-state"));
+        CorruptStoreException failure = assertThrows(CorruptStoreException.class, () -> open());
+        assertTrue(String.valueOf(failure.getMessage()).contains("quorum-state"));
     }
 
     @Test
-    void damagedVoteIsRefused() throws IOException {
+    void corruptVoteFileFails() throws IOException {
         open().saveVote(3, 1, NO_DIRECTORY);
         disk.flipBit(DIRECTORY.resolve("quorum-state"), 8 * 15L);
         assertThrows(CorruptStoreException.class, () -> open());
@@ -215,56 +215,56 @@ final class RaftStoreTest {
         assertEquals(List.of(), store.read(1, 60, 1000));
         assertNotNull(store.readSnapshotPiece(30, 1, 0, 10));
         disk.crash();
-        RaftStore again = open();
-        assertEquals(60, again.snapshotIndex());
-        assertArrayEquals(STATE, again.readSnapshot());
+        RaftStore reopened = open();
+        assertEquals(60, reopened.snapshotIndex());
+        assertArrayEquals(STATE, reopened.readSnapshot());
         assertEquals(60, found.lastIndex());
         assertEquals(1, found.baseTerm);
     }
 
     @Test
-    void snapshotTravelsInPiecesAndIsCheckedAtTheEnd() throws IOException {
+    void snapshotIsTransferredInChunksAndVerified() throws IOException {
         RaftStore source = open();
         source.saveVote(1, 1, NO_DIRECTORY);
         append(source, 1, 5, 1);
         source.sync();
         source.writeSnapshot(5, 1, VOTERS, VoterSet.NONE, STATE, 0);
         SimDisk other = new SimDisk(new SplittableRandom(4));
-        Found there = new Found();
-        RaftStore target = RaftStore.open(other, DIRECTORY, SEGMENT_BYTES, there);
+        RecoveredEntries targetEntries = new RecoveredEntries();
+        RaftStore target = RaftStore.open(other, DIRECTORY, SEGMENT_BYTES, targetEntries);
         target.saveVote(1, 1, NO_DIRECTORY);
         copy(source, target, 0);
         assertEquals(VOTERS, target.finishSnapshot(5, 1, VoterSet.NONE));
         assertArrayEquals(STATE, target.readSnapshot());
         other.crash();
-        RaftStore again = RaftStore.open(other, DIRECTORY, SEGMENT_BYTES, there);
-        assertEquals(5, again.snapshotIndex());
-        assertEquals(5, there.baseIndex);
-        assertEquals(1, there.baseTerm);
+        RaftStore reopened = RaftStore.open(other, DIRECTORY, SEGMENT_BYTES, targetEntries);
+        assertEquals(5, reopened.snapshotIndex());
+        assertEquals(5, targetEntries.baseIndex);
+        assertEquals(1, targetEntries.baseTerm);
     }
 
     @Test
-    void snapshotDamagedOnItsWayIsDropped() throws IOException {
+    void snapshotCorruptedInTransitIsDiscarded() throws IOException {
         RaftStore source = open();
         append(source, 1, 5, 1);
         source.writeSnapshot(5, 1, VOTERS, VoterSet.NONE, STATE, 0);
         SimDisk other = new SimDisk(new SplittableRandom(4));
-        RaftStore target = RaftStore.open(other, DIRECTORY, SEGMENT_BYTES, new Found());
+        RaftStore target = RaftStore.open(other, DIRECTORY, SEGMENT_BYTES, new RecoveredEntries());
         copy(source, target, 1);
         assertNull(target.finishSnapshot(5, 1, VoterSet.NONE));
         assertEquals(0, target.snapshotIndex());
     }
 
-    private static void copy(RaftStore source, RaftStore target, int damage) throws IOException {
+    private static void copy(RaftStore source, RaftStore target, int corruption) throws IOException {
         target.beginSnapshot();
         long offset = 0;
         while (true) {
-            var piece = source.readSnapshotPiece(5, 1, offset, 7);
-            if (piece == null || piece.data().length == 0) {
+            var chunk = source.readSnapshotPiece(5, 1, offset, 7);
+            if (chunk == null || chunk.data().length == 0) {
                 return;
             }
-            byte[] data = piece.data();
-            data[0] ^= (byte) (offset == 28 ? damage : 0);
+            byte[] data = chunk.data();
+            data[0] ^= (byte) (offset == 28 ? corruption : 0);
             target.receiveSnapshot(offset, data);
             offset += data.length;
         }
@@ -275,13 +275,13 @@ final class RaftStoreTest {
     /** What the store promised so far, and what it had been asked for at most. */
     private static final class Model {
         final List<Entry> written = new ArrayList<>();
-        int promised;
-        int termAsked;
-        int termPromised;
+        int durableCount;
+        int termWritten;
+        int termDurable;
     }
 
     @Test
-    void aCrashAtAnyOperationLosesNothingThatWasPromised() throws IOException {
+    void aCrashAtAnyOperationLosesNoDurableData() throws IOException {
         for (int seed = 0; seed < 4; seed++) {
             long operations = 1;
             for (long n = 1; n <= operations; n++) {
@@ -298,30 +298,30 @@ final class RaftStoreTest {
         disk.crashAtOperation(n);
         boolean crashed = false;
         try {
-            story(RaftStore.open(disk, DIRECTORY, SEGMENT_BYTES, new Found()), model);
+            runOperations(RaftStore.open(disk, DIRECTORY, SEGMENT_BYTES, new RecoveredEntries()), model);
         } catch (SimulatedCrash expected) {
             crashed = true;
         }
         long operations = disk.operations();
         disk.crash();
         String where = "seed " + seed + ", crash at operation " + n;
-        Found found = new Found();
+        RecoveredEntries found = new RecoveredEntries();
         try {
-            RaftStore again = RaftStore.open(disk, DIRECTORY, SEGMENT_BYTES, found);
-            check(where, model, again, found);
+            RaftStore reopened = RaftStore.open(disk, DIRECTORY, SEGMENT_BYTES, found);
+            check(where, model, reopened, found);
         } catch (CorruptStoreException e) {
             fail(where, e);
         }
         return crashed ? operations + 1 : operations;
     }
 
-    private static void check(String where, Model model, RaftStore store, Found found) throws IOException {
-        assertTrue(store.recoveredTerm() >= model.termPromised, where);
-        assertTrue(store.recoveredTerm() <= model.termAsked, where);
-        assertTrue(found.lastIndex() >= model.promised, where + ": " + found.lastIndex());
+    private static void check(String where, Model model, RaftStore store, RecoveredEntries found) throws IOException {
+        assertTrue(store.recoveredTerm() >= model.termDurable, where);
+        assertTrue(store.recoveredTerm() <= model.termWritten, where);
+        assertTrue(found.lastIndex() >= model.durableCount, where + ": " + found.lastIndex());
         assertTrue(found.lastIndex() <= model.written.size(), where);
         for (Entry entry : found.entries) {
-            if (entry.index() <= model.promised) {
+            if (entry.index() <= model.durableCount) {
                 assertEquals(model.written.get((int) entry.index() - 1), entry, where);
             }
         }
@@ -330,13 +330,13 @@ final class RaftStoreTest {
         }
     }
 
-    private static void story(RaftStore store, Model model) throws IOException {
+    private static void runOperations(RaftStore store, Model model) throws IOException {
         vote(store, model, 1);
         write(store, model, 1, 1, 25);
         sync(store, model);
         write(store, model, 1, 26, 30);
         vote(store, model, 2);
-        model.promised = Math.min(model.promised, 21);
+        model.durableCount = Math.min(model.durableCount, 21);
         store.truncateFrom(22);
         model.written.subList(21, model.written.size()).clear();
         write(store, model, 2, 22, 40);
@@ -348,9 +348,9 @@ final class RaftStoreTest {
     }
 
     private static void vote(RaftStore store, Model model, int term) throws IOException {
-        model.termAsked = term;
+        model.termWritten = term;
         store.saveVote(term, 1, NO_DIRECTORY);
-        model.termPromised = term;
+        model.termDurable = term;
     }
 
     private static void write(RaftStore store, Model model, int term, long from, long to) throws IOException {
@@ -364,7 +364,7 @@ final class RaftStoreTest {
 
     private static void sync(RaftStore store, Model model) throws IOException {
         store.sync();
-        model.promised = model.written.size();
+        model.durableCount = model.written.size();
     }
 
     @Test
@@ -384,17 +384,17 @@ final class RaftStoreTest {
     }
 
     @Test
-    void voteRemembersTheDirectoryItWasGivenTo() throws IOException {
+    void votePersistsTheCandidatesDirectoryId() throws IOException {
         UUID directory = UUID.fromString("6f9619ff-8b86-d011-b42d-00cf4fc964ff");
         open().saveVote(9, 4, directory);
-        RaftStore again = open();
-        assertEquals(9, again.recoveredTerm());
-        assertEquals(4, again.recoveredVote());
-        assertEquals(directory, again.recoveredVoteDirectory());
+        RaftStore reopened = open();
+        assertEquals(9, reopened.recoveredTerm());
+        assertEquals(4, reopened.recoveredVote());
+        assertEquals(directory, reopened.recoveredVoteDirectory());
     }
 
     @Test
-    void snapshotRemembersItsVoters() throws IOException {
+    void snapshotPersistsItsVoters() throws IOException {
         RaftStore store = open();
         store.saveVote(1, 1, NO_DIRECTORY);
         append(store, 1, 5, 1);
@@ -427,13 +427,13 @@ final class RaftStoreTest {
             target.sync();
         }
         disk.syncDirectory(DIRECTORY);
-        RaftStore again = open();
-        assertArrayEquals(STATE, again.readSnapshot());
-        assertEquals(VoterSet.NONE, again.recoveredVoters());
+        RaftStore reopened = open();
+        assertArrayEquals(STATE, reopened.readSnapshot());
+        assertEquals(VoterSet.NONE, reopened.recoveredVoters());
     }
 
     @Test
-    void snapshotWhoseVotersAreDamagedIsRefused() throws IOException {
+    void snapshotWithCorruptVotersFails() throws IOException {
         RaftStore store = open();
         store.saveVote(1, 1, NO_DIRECTORY);
         append(store, 1, 5, 1);
@@ -445,17 +445,17 @@ final class RaftStoreTest {
     }
 
     @Test
-    void fixedVotersAreNamedBesideTheSnapshotThatOlderVersionsRead() throws IOException {
+    void staticVotersAreStoredBesideTheSnapshotForOlderVersions() throws IOException {
         RaftStore store = open();
         store.saveVote(1, 1, NO_DIRECTORY);
         append(store, 1, 5, 1);
         store.sync();
         store.writeSnapshot(5, 1, VoterSet.NONE, VOTERS, STATE, 0);
         store.close();
-        RaftStore again = open();
-        assertEquals(VoterSet.NONE, again.recoveredVoters());
-        assertEquals(VOTERS, again.recoveredFixedVoters());
-        again.close();
+        RaftStore reopened = open();
+        assertEquals(VoterSet.NONE, reopened.recoveredVoters());
+        assertEquals(VOTERS, reopened.recoveredFixedVoters());
+        reopened.close();
         disk.flipBit(files(".voters").getFirst(), 8);
         assertThrows(CorruptStoreException.class, this::open);
         disk.delete(files(".voters").getFirst());
@@ -463,7 +463,7 @@ final class RaftStoreTest {
     }
 
     @Test
-    void directoryKeepsItsIdUntilItIsExchanged() throws IOException {
+    void directoryKeepsItsIdUntilItIsReplaced() throws IOException {
         UUID first = new UUID(1, 2);
         assertEquals(first, RaftStore.directoryId(disk, DIRECTORY, () -> first));
         disk.crash();
@@ -477,7 +477,7 @@ final class RaftStoreTest {
     }
 
     @Test
-    void damagedSnapshotIsNeverSent() throws IOException {
+    void corruptSnapshotIsNeverSent() throws IOException {
         RaftStore store = open();
         store.saveVote(1, 1, NO_DIRECTORY);
         append(store, 1, 5, 1);
@@ -504,23 +504,23 @@ final class RaftStoreTest {
     void theLostEndSurvivesACrashAtAnyPointOfTheQuarantine() throws IOException {
         boolean crashed = true;
         for (int operation = 1; crashed; operation++) {
-            SimDisk unlucky = new SimDisk(new SplittableRandom(operation));
-            shortenedLog(unlucky);
-            unlucky.crashAtOperation(unlucky.operations() + operation);
+            SimDisk faultyDisk = new SimDisk(new SplittableRandom(operation));
+            shortenedLog(faultyDisk);
+            faultyDisk.crashAtOperation(faultyDisk.operations() + operation);
             try {
-                openOrQuarantine(unlucky);
+                openOrQuarantine(faultyDisk);
                 crashed = false;
             } catch (SimulatedCrash e) {
-                unlucky.crash();
+                faultyDisk.crash();
             }
-            unlucky.crashAtOperation(-1);
-            RaftStore store = openOrQuarantine(unlucky);
+            faultyDisk.crashAtOperation(-1);
+            RaftStore store = openOrQuarantine(faultyDisk);
             assertEquals(new LogEnd(1, 40), store.lostLogEnd());
             assertEquals(2, store.recoveredVote());
             append(store, found.lastIndex() + 1, 40, 1);
             store.sync();
-            assertEquals(LogEnd.EMPTY, openOrQuarantine(unlucky).lostLogEnd());
-            assertFalse(unlucky.exists(DIRECTORY.resolve("quarantine")));
+            assertEquals(LogEnd.EMPTY, openOrQuarantine(faultyDisk).lostLogEnd());
+            assertFalse(faultyDisk.exists(DIRECTORY.resolve("quarantine")));
         }
     }
 

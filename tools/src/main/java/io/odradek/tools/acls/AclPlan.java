@@ -1,6 +1,6 @@
 package io.odradek.tools.acls;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ final class AclPlan {
         }
     }
 
-    private static final String EVERY_HOST = "*";
+    private static final String ANY_HOST = "*";
 
     private final AclOptions options;
     private final Map<Target, SortedSet<AccessControlEntry>> entries = new LinkedHashMap<>();
@@ -73,8 +73,8 @@ final class AclPlan {
             for (Target target : targets(options)) {
                 plan.put(target, operations.toArray(AclOperation[]::new));
                 for (AccessControlEntry entry : plan.entries.getOrDefault(target, new TreeSet<>(ORDER))) {
-                    AclRules.complaint(target.type(), entry.operation()).ifPresent(why -> {
-                        throw new Failure(why);
+                    AclOptionValidator.validationError(target.type(), entry.operation()).ifPresent(reason -> {
+                        throw new CommandException(reason);
                     });
                 }
             }
@@ -116,7 +116,7 @@ final class AclPlan {
             List<String> principals, List<String> hosts, AclPermissionType permission, AclOperation... operations) {
         List<AccessControlEntry> entries = new ArrayList<>();
         for (String principal : principals) {
-            for (String host : hosts.isEmpty() ? List.of(EVERY_HOST) : hosts) {
+            for (String host : hosts.isEmpty() ? List.of(ANY_HOST) : hosts) {
                 for (AclOperation operation : operations) {
                     entries.add(new AccessControlEntry(principal(principal), host, operation, permission));
                 }
@@ -129,7 +129,7 @@ final class AclPlan {
     static String principal(String text) {
         String principal = text.strip();
         if (principal.indexOf(':') < 0) {
-            throw new Failure("expected a string in format principalType:principalName but got " + principal);
+            throw new CommandException("expected a string in format principalType:principalName but got " + principal);
         }
         return principal;
     }

@@ -68,12 +68,12 @@ public final class AclsCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        Optional<String> complaint = AclRules.complaint(this::isGiven);
-        if (complaint.isEmpty() && add) {
-            complaint = AclRules.complaint(options.patternType);
+        Optional<String> validationError = AclOptionValidator.validationError(this::isGiven);
+        if (validationError.isEmpty() && add) {
+            validationError = AclOptionValidator.validationError(options.patternType);
         }
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         if (list) {
             list();
@@ -158,7 +158,7 @@ public final class AclsCommand extends Tool {
                     ? "Are you sure you want to delete all ACLs for resource filter `%s`? (y/n)".formatted(target)
                     : "Are you sure you want to remove ACLs: %n %s%n from resource filter `%s`? (y/n)"
                             .formatted(lines(entries), target);
-            if (!agreed(question)) {
+            if (!confirm(question)) {
                 continue;
             }
             if (entries.isEmpty()) {
@@ -175,7 +175,7 @@ public final class AclsCommand extends Tool {
         return new ResourcePatternFilter(target.type(), target.name(), target.pattern());
     }
 
-    private boolean agreed(String question) throws IOException {
+    private boolean confirm(String question) throws IOException {
         if (options.force) {
             return true;
         }

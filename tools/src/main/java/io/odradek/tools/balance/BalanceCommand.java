@@ -1,13 +1,13 @@
 package io.odradek.tools.balance;
 
-import io.odradek.tools.balance.plan.Plan;
-import io.odradek.tools.balance.plan.Planner;
-import io.odradek.tools.balance.run.Progress;
-import io.odradek.tools.balance.run.Run;
-import io.odradek.tools.balance.run.Time;
+import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.plan.BalancePlanner;
+import io.odradek.tools.balance.run.BalanceProgress;
+import io.odradek.tools.balance.run.BalanceRun;
+import io.odradek.tools.balance.run.BalancerClock;
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
-import io.odradek.tools.cli.Interrupts;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.cli.TopicPattern;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         description =
                 "Evens out sizes, write rates and leaders over the brokers, and drains cordoned log directories. Without an action it shows the plan and changes nothing.")
 public final class BalanceCommand extends Tool {
-    private static final long PROGRESS_EVERY_MS = 5_000;
+    private static final long PROGRESS_INTERVAL_MS = 5_000;
     private static final int STOP_SECONDS = 25;
 
     @Mixin
@@ -59,13 +59,13 @@ public final class BalanceCommand extends Tool {
             names = "--throttle",
             paramLabel = "<bytes/s>",
             description = "What a broker may send, and receive, for the moves. Default: 10MiB, or what the run had.")
-    private String throttle = Goals.THROTTLE;
+    private String throttle = BalanceOptions.THROTTLE;
 
     @Option(
             names = "--tolerance",
             paramLabel = "<percent>",
             description = "How far from the mean a broker may be. Default: 10.")
-    private String tolerance = Goals.TOLERANCE;
+    private String tolerance = BalanceOptions.TOLERANCE;
 
     @Option(names = "--topic", paramLabel = "<regex>", description = "Move only these topics; all still count.")
     private @Nullable String topic;
@@ -74,13 +74,13 @@ public final class BalanceCommand extends Tool {
             names = "--max-moves",
             paramLabel = "<count>",
             description = "The most moves in one plan. Default and limit: 5000.")
-    private int movesMax = Planner.MOVES_MAX;
+    private int maxMoves = BalancePlanner.MAX_MOVES;
 
     @Option(
             names = "--concurrency",
             paramLabel = "<count>",
             description = "Partitions that a broker sends, or receives, at once. Default: 5.")
-    private int width = Goals.WIDTH;
+    private int concurrency = BalanceOptions.CONCURRENCY;
 
     @Option(
             names = "--sample-seconds",
@@ -108,17 +108,17 @@ public final class BalanceCommand extends Tool {
 
     @Override
     public Integer call() {
-        Goals goals = goals();
+        BalanceOptions balanceOptions = options();
         Properties client = cluster.properties();
-        var report = new Report(out()::println, json, PROGRESS_EVERY_MS);
+        var reporter = new BalanceReporter(out()::println, json, PROGRESS_INTERVAL_MS);
         if (ownsProcess) {
-            Interrupts.stopInOrder(Thread.currentThread()::interrupt, finished, STOP_SECONDS);
+            ShutdownHooks.stopGracefully(Thread.currentThread()::interrupt, finished, STOP_SECONDS);
         }
         try {
             if (continuous) {
-                repeat(new ContinuousBalance(client, goals, report), report);
+                runContinuously(new ContinuousBalance(client, balanceOptions, reporter), reporter);
             } else {
-                once(client, goals, report);
+                runOnce(client, balanceOptions, reporter);
             }
             return 0;
         } catch (InterruptException _) {
@@ -129,7 +129,7 @@ public final class BalanceCommand extends Tool {
         }
     }
 
-    private Goals goals() {
+    private BalanceOptions options() {
         require(
                 Stream.of(execute, status, stop, resume, rollback, continuous)
                                 .filter(given -> given)
@@ -147,99 +147,99 @@ public final class BalanceCommand extends Tool {
                 !continuous || !isGiven("sample-seconds"),
                 "--continuous measures from round to round: leave --sample-seconds out.");
         require(
-                movesMax >= 1 && movesMax <= Planner.MOVES_MAX,
-                "--max-moves must be from 1 to " + Planner.MOVES_MAX + ".");
-        require(width >= 1, "--concurrency must be 1 or more.");
+                maxMoves >= 1 && maxMoves <= BalancePlanner.MAX_MOVES,
+                "--max-moves must be from 1 to " + BalancePlanner.MAX_MOVES + ".");
+        require(concurrency >= 1, "--concurrency must be 1 or more.");
         require(sampleSeconds >= 0, "--sample-seconds must be 0 or more.");
         require(intervalSeconds >= 1, "--interval-seconds must be 1 or more.");
-        return new Goals(
-                Amounts.percent("--tolerance", tolerance),
-                Amounts.rate("--throttle", throttle),
-                movesMax,
-                width,
+        return new BalanceOptions(
+                BalanceUnits.percent("--tolerance", tolerance),
+                BalanceUnits.rate("--throttle", throttle),
+                maxMoves,
+                concurrency,
                 new TopicPattern(topic, false));
     }
 
-    private void repeat(ContinuousBalance balance, Report report) {
-        report.say("Looking every %s; moves begin when two looks in a row find the cluster uneven."
-                .formatted(Amounts.time(intervalSeconds)));
+    private void runContinuously(ContinuousBalance balance, BalanceReporter reporter) {
+        reporter.message("Looking every %s; moves begin when two looks in a row find the cluster uneven."
+                .formatted(BalanceUnits.time(intervalSeconds)));
         // A wrong address or a missing right ends the command here; what fails later is tried again.
         balance.round();
         while (true) {
-            Time.REAL.sleep(intervalSeconds * 1000L);
+            BalancerClock.SYSTEM.sleep(intervalSeconds * 1000L);
             balance.run();
         }
     }
 
-    private void once(Properties client, Goals goals, Report report) {
-        OptionalLong otherRate = isGiven("throttle") ? OptionalLong.of(goals.bytesPerSecond()) : OptionalLong.empty();
-        try (var connection = new Connection(client, report, width)) {
+    private void runOnce(Properties client, BalanceOptions balanceOptions, BalanceReporter reporter) {
+        OptionalLong rateOverride = isGiven("throttle") ? OptionalLong.of(balanceOptions.bytesPerSecond()) : OptionalLong.empty();
+        try (var clients = new BalancerClients(client, reporter, concurrency)) {
             if (status) {
-                status(connection, report);
+                status(clients, reporter);
             } else if (stop) {
-                connection.balancer.stop();
+                clients.balancer.stop();
             } else if (resume) {
-                connection.balancer.resume(otherRate);
+                clients.balancer.resume(rateOverride);
             } else if (rollback) {
-                connection.balancer.rollBack(otherRate);
+                clients.balancer.rollBack(rateOverride);
             } else {
-                propose(connection, goals, report);
+                propose(clients, balanceOptions, reporter);
             }
         }
     }
 
-    private void propose(Connection connection, Goals goals, Report report) {
+    private void propose(BalancerClients clients, BalanceOptions balanceOptions, BalanceReporter reporter) {
         if (execute) {
-            connection.balancer.recover();
+            clients.balancer.recover();
         }
-        Survey survey = Survey.take(connection.admin);
+        ClusterSnapshot snapshot = ClusterSnapshot.capture(clients.admin);
         if (topic != null
-                && survey.placements().keySet().stream()
-                        .noneMatch(p -> goals.topics().matches(p.topic()))) {
-            throw new Failure(
+                && snapshot.placements().keySet().stream()
+                        .noneMatch(p -> balanceOptions.topics().matches(p.topic()))) {
+            throw new CommandException(
                     "No topic matches --topic '%s': kafka-topics.sh --list shows which there are.".formatted(topic));
         }
-        var rates = new WriteRates();
+        var rates = new WriteRateEstimator();
         if (sampleSeconds > 0) {
-            err().println("Measuring write rates for " + Amounts.time(sampleSeconds) + ".");
-            rates.sample(connection.admin, survey);
-            Time.REAL.sleep(sampleSeconds * 1000L);
-            survey = Survey.take(connection.admin);
-            rates.sample(connection.admin, survey);
+            err().println("Measuring write rates for " + BalanceUnits.time(sampleSeconds) + ".");
+            rates.sample(clients.admin, snapshot);
+            BalancerClock.SYSTEM.sleep(sampleSeconds * 1000L);
+            snapshot = ClusterSnapshot.capture(clients.admin);
+            rates.sample(clients.admin, snapshot);
         }
-        Plan plan = survey.plan(rates, goals, _ -> false);
-        report.plan(plan, goals, survey.troubles());
+        BalancePlan plan = snapshot.plan(rates, balanceOptions, _ -> false);
+        reporter.plan(plan, balanceOptions, snapshot.healthIssues());
         if (!plan.isEmpty() && execute) {
-            connection.balancer.execute(Run.of(plan, goals.bytesPerSecond(), false));
+            clients.balancer.execute(BalanceRun.of(plan, balanceOptions.bytesPerSecond(), false));
         } else if (!plan.isEmpty() && !json) {
-            report.say("Nothing was changed: add --execute to move them.");
+            reporter.message("Nothing was changed: add --execute to move them.");
         }
     }
 
-    private static void status(Connection connection, Report report) {
-        boolean driven = connection.journal.isDriven();
-        Run run = connection.journal.run().orElse(null);
+    private static void status(BalancerClients clients, BalanceReporter reporter) {
+        boolean active = clients.journal.hasLiveHolder();
+        BalanceRun run = clients.journal.run().orElse(null);
         if (run == null) {
-            report.status("none", false, new Progress(0, 0, 0, 0, 0), "This cluster has not been balanced yet.");
+            reporter.status("none", false, new BalanceProgress(0, 0, 0, 0, 0), "This cluster has not been balanced yet.");
             return;
         }
         String state = switch (run.state()) {
-            case RUNNING -> driven ? "running" : "abandoned";
+            case RUNNING -> active ? "running" : "abandoned";
             case STOPPED -> "stopped";
             case DONE -> "done";
         };
         String next = switch (run.state()) {
             case RUNNING ->
-                driven ? "" : " Its balancer is gone: --resume goes on, --rollback goes back, --stop only cleans up.";
+                active ? "" : " Its balancer is gone: --resume goes on, --rollback goes back, --stop only cleans up.";
             case STOPPED -> " --resume goes on, --rollback goes back.";
             case DONE -> run.pausesContinuous() ? " Continuous balancing pauses until --resume." : "";
         };
-        Progress progress = connection.balancer.progress(run);
-        report.status(
+        BalanceProgress progress = clients.balancer.progress(run);
+        reporter.status(
                 state,
-                run.backwards(),
+                run.rollback(),
                 progress,
                 "The latest %s is %s: %s.%s"
-                        .formatted(run.backwards() ? "rollback" : "run", state, Report.text(progress), next));
+                        .formatted(run.rollback() ? "rollback" : "run", state, BalanceReporter.text(progress), next));
     }
 }

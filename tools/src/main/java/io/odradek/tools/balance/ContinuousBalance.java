@@ -1,9 +1,9 @@
 package io.odradek.tools.balance;
 
-import io.odradek.tools.balance.plan.Planner;
-import io.odradek.tools.balance.run.Run;
-import io.odradek.tools.balance.run.Time;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.balance.plan.BalancePlanner;
+import io.odradek.tools.balance.run.BalanceRun;
+import io.odradek.tools.balance.run.BalancerClock;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TopicPattern;
 import java.util.List;
@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
 public final class ContinuousBalance implements Runnable, AutoCloseable {
     private static final String THROTTLE = "balance.throttle.bytes.per.second";
     private static final String TOLERANCE = "balance.tolerance.percent";
-    private static final long LOG_EVERY_MS = 60_000;
+    private static final long LOG_INTERVAL_MS = 60_000;
 
     private final Map<?, ?> client;
-    private final Goals goals;
-    private final Report report;
-    private final WriteRates rates = new WriteRates();
-    private final Restraint restraint = new Restraint();
+    private final BalanceOptions balanceOptions;
+    private final BalanceReporter reporter;
+    private final WriteRateEstimator rates = new WriteRateEstimator();
+    private final BalanceHysteresis hysteresis = new BalanceHysteresis();
     private String lastReason = "";
     private volatile boolean closed;
 
@@ -36,19 +36,19 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
     public ContinuousBalance(Map<String, String> client, Map<String, String> options) {
         this(
                 Map.copyOf(client),
-                new Goals(
-                        Amounts.percent(TOLERANCE, options.getOrDefault(TOLERANCE, Goals.TOLERANCE)),
-                        Amounts.rate(THROTTLE, options.getOrDefault(THROTTLE, Goals.THROTTLE)),
-                        Planner.MOVES_MAX,
-                        Goals.WIDTH,
+                new BalanceOptions(
+                        BalanceUnits.percent(TOLERANCE, options.getOrDefault(TOLERANCE, BalanceOptions.TOLERANCE)),
+                        BalanceUnits.rate(THROTTLE, options.getOrDefault(THROTTLE, BalanceOptions.THROTTLE)),
+                        BalancePlanner.MAX_MOVES,
+                        BalanceOptions.CONCURRENCY,
                         new TopicPattern(null, false)),
-                new Report(LoggerFactory.getLogger(ContinuousBalance.class)::info, false, LOG_EVERY_MS));
+                new BalanceReporter(LoggerFactory.getLogger(ContinuousBalance.class)::info, false, LOG_INTERVAL_MS));
     }
 
-    ContinuousBalance(Map<?, ?> client, Goals goals, Report report) {
+    ContinuousBalance(Map<?, ?> client, BalanceOptions balanceOptions, BalanceReporter reporter) {
         this.client = client;
-        this.goals = goals;
-        this.report = report;
+        this.balanceOptions = balanceOptions;
+        this.reporter = reporter;
     }
 
     /** One round, with all its moves. An interrupt ends it in order and stays set; a failure is logged. */
@@ -58,9 +58,9 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
             round();
         } catch (InterruptException _) {
             Thread.currentThread().interrupt();
-        } catch (Failure | KafkaException e) {
+        } catch (CommandException | KafkaException e) {
             LoggerFactory.getLogger(ContinuousBalance.class)
-                    .warn("This round of balancing has failed, and the next tries again: {}", Launcher.sentence(e));
+                    .warn("This round of balancing has failed, and the next tries again: {}", Launcher.errorMessage(e));
         }
     }
 
@@ -68,28 +68,28 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
         if (closed) {
             return;
         }
-        try (var connection = new Connection(client, report, goals.width())) {
-            connection.balancer.recover();
-            if (connection.journal.run().filter(Run::pausesContinuous).isPresent()) {
-                waitFor("an operator's run was stopped or rolled back; kafka-balance.sh --resume ends the pause");
+        try (var clients = new BalancerClients(client, reporter, balanceOptions.concurrency())) {
+            clients.balancer.recover();
+            if (clients.journal.run().filter(BalanceRun::pausesContinuous).isPresent()) {
+                reportPause("an operator's run was stopped or rolled back; kafka-balance.sh --resume ends the pause");
                 return;
             }
-            Survey survey = Survey.take(connection.admin);
-            waitFor(String.join("; ", survey.troubles()));
-            if (survey.troubles().isEmpty()) {
-                rates.sample(connection.admin, survey);
+            ClusterSnapshot snapshot = ClusterSnapshot.capture(clients.admin);
+            reportPause(String.join("; ", snapshot.healthIssues()));
+            if (snapshot.healthIssues().isEmpty()) {
+                rates.sample(clients.admin, snapshot);
             }
-            restraint.decide(survey, rates, goals, Time.REAL.nowMs()).ifPresent(plan -> {
-                report.plan(plan, goals, List.of());
-                connection.balancer.execute(Run.of(plan, goals.bytesPerSecond(), true));
-                restraint.moved(plan, Time.REAL.nowMs());
+            hysteresis.decide(snapshot, rates, balanceOptions, BalancerClock.SYSTEM.nowMs()).ifPresent(plan -> {
+                reporter.plan(plan, balanceOptions, List.of());
+                clients.balancer.execute(BalanceRun.of(plan, balanceOptions.bytesPerSecond(), true));
+                hysteresis.recordMoves(plan, BalancerClock.SYSTEM.nowMs());
             });
         }
     }
 
-    private void waitFor(String reason) {
+    private void reportPause(String reason) {
         if (!reason.isEmpty() && !reason.equals(lastReason)) {
-            report.say("Balancing waits: " + reason + ".");
+            reporter.message("Balancing waits: " + reason + ".");
         }
         lastReason = reason;
     }

@@ -39,12 +39,12 @@ public final class AdminConnection {
     /** The admin client's settings. */
     public Properties properties() {
         if (bootstrapController != null) {
-            throw new Failure(
+            throw new CommandException(
                     "--bootstrap-controller: the controllers do not speak the Kafka protocol; use --bootstrap-server with a broker's address, which asks them");
         }
         String bootstrap = bootstrapServer;
         if (bootstrap == null) {
-            throw new Failure("Missing required argument \"[bootstrap-server]\"");
+            throw new CommandException("Missing required argument \"[bootstrap-server]\"");
         }
         Properties properties = PropertyArguments.load(commandConfig);
         properties.setProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);

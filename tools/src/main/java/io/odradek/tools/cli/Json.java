@@ -71,12 +71,12 @@ public final class Json {
     }
 
     /**
-     * @throws Failure saying where the text is no JSON
+     * @throws CommandException saying where the text is no JSON
      */
     public static @Nullable Object parse(String text) {
         Json json = new Json(text);
         Object value = json.value();
-        json.skipBlanks();
+        json.skipWhitespace();
         if (json.at < text.length()) {
             throw json.unexpected("the end");
         }
@@ -85,14 +85,14 @@ public final class Json {
 
     private @Nullable Object value() {
         if (++depth > DEPTH_MAX) {
-            throw new Failure("JSON nested more than %d deep".formatted(DEPTH_MAX));
+            throw new CommandException("JSON nested more than %d deep".formatted(DEPTH_MAX));
         }
-        skipBlanks();
+        skipWhitespace();
         Object value = switch (peek()) {
             case '{' -> objectValue();
             case '[' -> array();
             case '"' -> string();
-            default -> word();
+            default -> literal();
         };
         depth--;
         return value;
@@ -105,7 +105,7 @@ public final class Json {
             return object;
         }
         do {
-            skipBlanks();
+            skipWhitespace();
             String name = string();
             expect(':');
             object.put(name, value());
@@ -163,7 +163,7 @@ public final class Json {
         }
     }
 
-    private @Nullable Object word() {
+    private @Nullable Object literal() {
         int start = at;
         while (at < text.length() && ",]} \t\r\n".indexOf(text.charAt(at)) < 0) {
             at++;
@@ -182,7 +182,7 @@ public final class Json {
         }
     }
 
-    private void skipBlanks() {
+    private void skipWhitespace() {
         while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
             at++;
         }
@@ -196,12 +196,12 @@ public final class Json {
     }
 
     private boolean accept(char c) {
-        skipBlanks();
-        boolean isThere = at < text.length() && text.charAt(at) == c;
-        if (isThere) {
+        skipWhitespace();
+        boolean matches = at < text.length() && text.charAt(at) == c;
+        if (matches) {
             at++;
         }
-        return isThere;
+        return matches;
     }
 
     private void expect(char c) {
@@ -210,12 +210,12 @@ public final class Json {
         }
     }
 
-    private Failure unexpected(String expected) {
+    private CommandException unexpected(String expected) {
         long line = 1
                 + text.substring(0, Math.min(at, text.length()))
                         .chars()
                         .filter(c -> c == '\n')
                         .count();
-        return new Failure("expected %s at character %d (line %d)".formatted(expected, at + 1, line));
+        return new CommandException("expected %s at character %d (line %d)".formatted(expected, at + 1, line));
     }
 }

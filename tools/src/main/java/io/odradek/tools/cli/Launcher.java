@@ -1,7 +1,7 @@
 package io.odradek.tools.cli;
 
 import io.odradek.log.io.NativeFolder;
-import io.odradek.tools.logging.ClientLog;
+import io.odradek.tools.logging.DeduplicatingLogProvider;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -30,25 +30,25 @@ public final class Launcher {
     private static final int FAILED = 1;
 
     /** How the client library says that it reached nobody in all its time. */
-    private static final String NOBODY = "Timed out waiting for a node assignment";
+    private static final String NO_BROKER_REACHABLE = "Timed out waiting for a node assignment";
 
     private Launcher() {}
 
     /** The whole life of a command's process. */
     @SuppressWarnings("SystemExitOutsideMain") // This is what the commands' mains consist of.
     public static void runAndExit(Callable<Integer> command, String... args) {
-        ClientLog.use();
-        findFolderForCodecs();
+        DeduplicatingLogProvider.install();
+        chooseCodecDirectory();
         int status = run(command, writer(System.out), writer(System.err), args);
         System.out.flush();
         System.exit(status);
     }
 
     /** Snappy and Zstandard load native libraries, which a /tmp that is mounted noexec forbids. */
-    private static void findFolderForCodecs() {
+    private static void chooseCodecDirectory() {
         NativeFolder.choose(Stream.of("kafka.logs.dir", "user.home")
                 .map(System::getProperty)
-                .filter(folder -> folder != null && !folder.isEmpty())
+                .filter(directory -> directory != null && !directory.isEmpty())
                 .map(Path::of)
                 .toList());
     }
@@ -61,25 +61,25 @@ public final class Launcher {
                 .setExpandAtFiles(false)
                 .setUsageHelpAutoWidth(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler(Launcher::explain)
+                .setParameterExceptionHandler(Launcher::printUsageError)
                 .setExecutionExceptionHandler((e, at, parsed) -> {
-                    at.getErr().println(sentence(e));
+                    at.getErr().println(errorMessage(e));
                     return FAILED;
                 });
-        return line.execute(named(line.getCommandSpec(), args));
+        return line.execute(translateBrokerList(line.getCommandSpec(), args));
     }
 
     /**
      * What older Kafkas called --broker-list is --bootstrap-server, where no ids are meant by it.
      */
-    private static String[] named(CommandSpec command, String... args) {
+    private static String[] translateBrokerList(CommandSpec command, String... args) {
         String old = "--broker-list";
-        String today = "--bootstrap-server";
-        if (command.findOption(old) != null || command.findOption(today) == null) {
+        String replacement = "--bootstrap-server";
+        if (command.findOption(old) != null || command.findOption(replacement) == null) {
             return args;
         }
         return Arrays.stream(args)
-                .map(arg -> arg.equals(old) || arg.startsWith(old + "=") ? today + arg.substring(old.length()) : arg)
+                .map(arg -> arg.equals(old) || arg.startsWith(old + "=") ? replacement + arg.substring(old.length()) : arg)
                 .toArray(String[]::new);
     }
 
@@ -88,7 +88,7 @@ public final class Launcher {
     }
 
     /** A wrong command line: says what is wrong with it in the words Kafka's commands use. */
-    private static int explain(CommandLine.ParameterException e, String[] args) {
+    private static int printUsageError(CommandLine.ParameterException e, String[] args) {
         CommandLine line = e.getCommandLine();
         line.getErr().println(message(e));
         line.getErr()
@@ -161,7 +161,7 @@ public final class Launcher {
     }
 
     /** {@link #cause} as a sentence. */
-    public static String sentence(Throwable e) {
+    public static String errorMessage(Throwable e) {
         Throwable cause = cause(e);
         if (CauseChain.isClientWrapper(cause) || cause instanceof SslAuthenticationException) {
             return CauseChain.describe(cause);
@@ -170,7 +170,7 @@ public final class Launcher {
         if (message == null || message.isBlank()) {
             return cause.getClass().getName();
         }
-        return cause instanceof TimeoutException && message.startsWith(NOBODY)
+        return cause instanceof TimeoutException && message.startsWith(NO_BROKER_REACHABLE)
                 ? message
                         + ": no broker answers; check the address after --bootstrap-server, and that a broker runs there"
                 : message;

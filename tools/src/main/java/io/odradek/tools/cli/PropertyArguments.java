@@ -24,12 +24,12 @@ public final class PropertyArguments {
         try {
             return PropertiesFile.parse(ByteBuffer.wrap(Files.readAllBytes(file)));
         } catch (NoSuchFileException e) {
-            throw new Failure("The file %s does not exist".formatted(file), e);
+            throw new CommandException("The file %s does not exist".formatted(file), e);
         } catch (AccessDeniedException e) {
-            throw new Failure(
+            throw new CommandException(
                     "The file %s may not be read by user %s".formatted(file, System.getProperty("user.name")), e);
         } catch (IOException e) {
-            throw new Failure("The properties file %s cannot be read: %s".formatted(file, e.getMessage()), e);
+            throw new CommandException("The properties file %s cannot be read: %s".formatted(file, e.getMessage()), e);
         }
     }
 
@@ -43,7 +43,7 @@ public final class PropertyArguments {
             int equals = argument.indexOf('=');
             String key = equals < 0 ? argument : argument.substring(0, equals);
             if (key.isBlank()) {
-                throw new Failure("'%s' is not of the form key=value".formatted(argument));
+                throw new CommandException("'%s' is not of the form key=value".formatted(argument));
             }
             properties.setProperty(key, equals < 0 ? "" : argument.substring(equals + 1));
         }

@@ -15,9 +15,9 @@ public final class TextArgument {
         try {
             return TextFile.decode(ByteBuffer.wrap(Files.readAllBytes(file)));
         } catch (FileSystemException e) {
-            throw new Failure("Unable to read file " + file, e);
+            throw new CommandException("Unable to read file " + file, e);
         } catch (IOException e) {
-            throw new Failure("Unable to read file %s: %s".formatted(file, e.getMessage()), e);
+            throw new CommandException("Unable to read file %s: %s".formatted(file, e.getMessage()), e);
         }
     }
 }

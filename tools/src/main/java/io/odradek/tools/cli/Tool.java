@@ -53,10 +53,10 @@ public abstract class Tool implements Callable<Integer> {
         return new CommandLine.ParameterException(spec.commandLine(), message);
     }
 
-    /** Fails with {@code complaint} about the command line unless {@code fulfilled}. */
-    protected final void require(boolean fulfilled, String complaint) {
-        if (!fulfilled) {
-            throw usage(complaint);
+    /** Fails with {@code message} about the command line unless {@code condition}. */
+    protected final void require(boolean condition, String message) {
+        if (!condition) {
+            throw usage(message);
         }
     }
 }

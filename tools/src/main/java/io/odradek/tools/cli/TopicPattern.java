@@ -31,7 +31,7 @@ public final class TopicPattern {
         try {
             return Pattern.compile(alternatives);
         } catch (PatternSyntaxException e) {
-            throw new Failure("%s is an invalid regex: %s".formatted(expression, e.getDescription()), e);
+            throw new CommandException("%s is an invalid regex: %s".formatted(expression, e.getDescription()), e);
         }
     }
 

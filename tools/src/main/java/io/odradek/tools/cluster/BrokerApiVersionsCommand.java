@@ -46,10 +46,10 @@ public final class BrokerApiVersionsCommand extends Tool {
         try (NodeVersionsClient client = new NodeVersionsClient(new AdminClientConfig(settings))) {
             for (Node node : nodes) {
                 try {
-                    out.printf("%s -> %s%n", node, client.ask(node).toString(true));
+                    out.printf("%s -> %s%n", node, client.fetch(node).toString(true));
                 } catch (IOException | KafkaException e) {
                     failures++;
-                    out.printf("%s -> ERROR: %s%n", node, Launcher.sentence(e));
+                    out.printf("%s -> ERROR: %s%n", node, Launcher.errorMessage(e));
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.odradek.tools.cluster;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -36,15 +36,15 @@ final class ClusterConnection {
     /** The admin client's settings; notes of the options' names go to {@code out}. */
     Properties properties(PrintWriter out) {
         if (bootstrapController != null) {
-            throw new Failure(
+            throw new CommandException(
                     "--bootstrap-controller: the controllers do not speak the Kafka protocol; use --bootstrap-server with a broker's address");
         }
         if (bootstrapServer == null) {
-            throw new Failure("one of the arguments --bootstrap-server/-b --bootstrap-controller/-C is required");
+            throw new CommandException("one of the arguments --bootstrap-server/-b --bootstrap-controller/-C is required");
         }
         if (config != null) {
             if (commandConfig != null) {
-                throw new Failure("--config and --command-config cannot be specified together.");
+                throw new CommandException("--config and --command-config cannot be specified together.");
             }
             out.println(
                     "Option --config has been deprecated and will be removed in a future version. Use --command-config instead.");

@@ -1,6 +1,6 @@
 package io.odradek.tools.cluster;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,25 +21,25 @@ final class DeletionPlan {
     /**
      * The offset before which each partition is emptied; -1 stands for its end.
      *
-     * @throws Failure naming what is missing or wrong
+     * @throws CommandException naming what is missing or wrong
      */
     static SortedMap<TopicPartition, Long> parse(String json) {
         if (!(document(json) instanceof Map<?, ?> document)) {
-            throw new Failure("The input string is not a valid JSON");
+            throw new CommandException("The input string is not a valid JSON");
         }
         Object version = document.get("version");
         if (version != null && !version.equals(VERSION)) {
-            throw new Failure("Not supported version field value " + version);
+            throw new CommandException("Not supported version field value " + version);
         }
         if (!(document.get("partitions") instanceof List<?> partitions)) {
-            throw new Failure("Missing partitions field");
+            throw new CommandException("Missing partitions field");
         }
         SortedMap<TopicPartition, Long> plan =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         List<String> duplicates = new ArrayList<>();
         for (Object entry : partitions) {
             if (!(entry instanceof Map<?, ?> fields)) {
-                throw new Failure(
+                throw new CommandException(
                         "An entry of partitions is not of the form {\"topic\": \"foo\", \"partition\": 1, \"offset\": 1}: "
                                 + Json.write(entry));
             }
@@ -50,7 +50,7 @@ final class DeletionPlan {
             }
         }
         if (!duplicates.isEmpty()) {
-            throw new Failure("Offset json file contains duplicate topic partitions: " + String.join(",", duplicates));
+            throw new CommandException("Offset json file contains duplicate topic partitions: " + String.join(",", duplicates));
         }
         return plan;
     }
@@ -58,15 +58,15 @@ final class DeletionPlan {
     private static @Nullable Object document(String json) {
         try {
             return Json.parse(json);
-        } catch (Failure e) {
-            throw new Failure("The input string is not a valid JSON: " + e.getMessage(), e);
+        } catch (CommandException e) {
+            throw new CommandException("The input string is not a valid JSON: " + e.getMessage(), e);
         }
     }
 
     private static Object field(Map<?, ?> fields, String name) {
         Object value = fields.get(name);
         if (value == null) {
-            throw new Failure("No such field exists: `%s`".formatted(name));
+            throw new CommandException("No such field exists: `%s`".formatted(name));
         }
         return value;
     }
@@ -76,7 +76,7 @@ final class DeletionPlan {
         if (value instanceof Long number && (number == (long) (int) (long) number || name.equals("offset"))) {
             return number;
         }
-        throw new Failure(
+        throw new CommandException(
                 "Expected `Integer` value, received %s (in the field `%s`)".formatted(Json.write(value), name));
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.tools.cluster;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class GetOffsetsCommand extends Tool {
         }
         try {
             if (topicPartitions != null && (topic != null || partitions != null)) {
-                throw new Failure("--topic-partitions cannot be used with --topic or --partitions");
+                throw new CommandException("--topic-partitions cannot be used with --topic or --partitions");
             }
             OffsetSpec spec = spec(time);
             PartitionPatterns patterns = topicPartitions == null
@@ -77,7 +77,7 @@ public final class GetOffsetsCommand extends Tool {
             }
             return 0;
         } catch (Exception e) {
-            err().println("Error occurred: " + Launcher.sentence(e));
+            err().println("Error occurred: " + Launcher.errorMessage(e));
             return 1;
         }
     }
@@ -94,7 +94,7 @@ public final class GetOffsetsCommand extends Tool {
                 try {
                     yield OffsetSpec.forTimestamp(Long.parseLong(time));
                 } catch (NumberFormatException e) {
-                    throw new Failure(
+                    throw new CommandException(
                             "Malformed time argument %s. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered / -6 or earliest-pending-upload, or a specified long format timestamp"
                                     .formatted(time),
                             e);
@@ -113,7 +113,7 @@ public final class GetOffsetsCommand extends Tool {
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                 .toList();
         if (matching.isEmpty()) {
-            throw new Failure("Could not match any topic-partitions with the specified filters");
+            throw new CommandException("Could not match any topic-partitions with the specified filters");
         }
         return matching;
     }
@@ -135,7 +135,7 @@ public final class GetOffsetsCommand extends Tool {
             } catch (ExecutionException e) {
                 err().printf(
                                 "Skip getting offsets for topic-partition %s due to error: %s%n",
-                                partition, Launcher.sentence(e));
+                                partition, Launcher.errorMessage(e));
             }
         }
     }

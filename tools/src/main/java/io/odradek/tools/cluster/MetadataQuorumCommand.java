@@ -2,9 +2,9 @@ package io.odradek.tools.cluster;
 
 import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.cli.Table;
+import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
 import java.util.Set;
@@ -68,14 +68,14 @@ public final class MetadataQuorumCommand extends Tool {
         @Override
         public Integer call() throws Exception {
             if (status && replication) {
-                throw new Failure(
+                throw new CommandException(
                         "Only one of --status or --replication should be specified with describe sub-command");
             }
             if (readable && !replication) {
-                throw new Failure("The option --human-readable is only supported along with --replication");
+                throw new CommandException("The option --human-readable is only supported along with --replication");
             }
             if (!status && !replication) {
-                throw new Failure("One of --status or --replication must be specified with describe sub-command");
+                throw new CommandException("One of --status or --replication must be specified with describe sub-command");
             }
             try (Admin admin = parent.connect()) {
                 QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
@@ -83,7 +83,7 @@ public final class MetadataQuorumCommand extends Tool {
                     String clusterId = admin.describeCluster().clusterId().get();
                     QuorumText.status(clusterId, quorum).forEach(out()::println);
                 } else {
-                    Table.print(
+                    TablePrinter.print(
                             out(),
                             QuorumText.REPLICATION_HEADERS,
                             QuorumText.replication(quorum, readable, System.currentTimeMillis()));
@@ -111,7 +111,7 @@ public final class MetadataQuorumCommand extends Tool {
             Path config = parent.connection
                     .commandConfig()
                     .orElseThrow(
-                            () -> new Failure(
+                            () -> new CommandException(
                                     "You must supply the configuration file of the controller you are adding when using add-controller."));
             try (Admin admin = parent.connect()) {
                 NewController added = NewController.read(new NioDisk(), config);
@@ -157,13 +157,13 @@ public final class MetadataQuorumCommand extends Tool {
         @Override
         public Integer call() throws Exception {
             if (id < 0) {
-                throw new Failure("Invalid negative --controller-id: " + id);
+                throw new CommandException("Invalid negative --controller-id: " + id);
             }
             Uuid directoryId;
             try {
                 directoryId = Uuid.fromString(directory);
             } catch (IllegalArgumentException e) {
-                throw new Failure("Failed to parse --controller-directory-id: " + e.getMessage(), e);
+                throw new CommandException("Failed to parse --controller-directory-id: " + e.getMessage(), e);
             }
             String what = " KRaft controller %d with directory id %s".formatted(id, directoryId);
             try (Admin admin = parent.connect()) {

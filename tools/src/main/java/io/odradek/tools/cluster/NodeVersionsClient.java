@@ -22,7 +22,7 @@ import org.apache.kafka.common.utils.internals.LogContext;
 final class NodeVersionsClient implements AutoCloseable {
 
     private static final String CLIENT_ID = "broker-api-versions";
-    private static final int REQUESTS_AT_ONCE = 1;
+    private static final int IN_FLIGHT_MAX = 1;
 
     private final ApiVersions versions = new ApiVersions();
     private final Metrics metrics = new Metrics();
@@ -40,7 +40,7 @@ final class NodeVersionsClient implements AutoCloseable {
                 new LogContext("[" + CLIENT_ID + "] "),
                 versions,
                 Time.SYSTEM,
-                REQUESTS_AT_ONCE,
+                IN_FLIGHT_MAX,
                 timeoutMs,
                 null,
                 new ManualMetadataUpdater(List.of()),
@@ -50,15 +50,15 @@ final class NodeVersionsClient implements AutoCloseable {
     }
 
     /** The versions that {@code node} offers. */
-    NodeApiVersions ask(Node node) throws IOException {
+    NodeApiVersions fetch(Node node) throws IOException {
         if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeoutMs)) {
             throw new IOException("no answer within %d ms".formatted(timeoutMs));
         }
-        NodeApiVersions answer = versions.get(node.idString());
-        if (answer == null) {
+        NodeApiVersions supported = versions.get(node.idString());
+        if (supported == null) {
             throw new IOException("the connection was lost");
         }
-        return answer;
+        return supported;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.odradek.tools.cluster;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class PartitionPatterns {
         for (String item : text.split(",", -1)) {
             Matcher matcher = ITEM.matcher(item.strip());
             if (!matcher.matches()) {
-                throw new Failure("Invalid rule specification: " + item);
+                throw new CommandException("Invalid rule specification: " + item);
             }
             String only = matcher.group(2);
             boolean isOne = only != null && !only.isEmpty();
@@ -76,14 +76,14 @@ final class PartitionPatterns {
         return new TopicPattern(any ? null : expression, excludeInternal);
     }
 
-    private static int number(@Nullable String text, int otherwise) {
+    private static int number(@Nullable String text, int fallback) {
         if (text == null || text.isEmpty()) {
-            return otherwise;
+            return fallback;
         }
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new Failure(
+            throw new CommandException(
                     "--partitions expects a comma separated list of numeric partition ids, but received: " + text, e);
         }
     }

@@ -1,7 +1,7 @@
 package io.odradek.tools.configs;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
@@ -139,14 +139,14 @@ public final class ConfigsCommand extends Tool {
         boolean quotas = entities.getFirst().type().hasQuotas();
         try (Admin admin = connection.connect()) {
             if (quotas) {
-                Quotas actions = new Quotas(admin, out());
+                QuotaActions actions = new QuotaActions(admin, out());
                 if (describe) {
                     actions.describe(entities);
                 } else {
                     actions.alter(entities, set, removed);
                 }
             } else {
-                Configs actions = new Configs(admin, out());
+                ConfigActions actions = new ConfigActions(admin, out());
                 if (describe) {
                     actions.describe(entities.getFirst(), all);
                 } else {
@@ -173,7 +173,7 @@ public final class ConfigsCommand extends Tool {
     private void put(
             Map<Entities.Type, String> shortcuts, Entities.Type type, @Nullable String name, boolean defaults) {
         if (name != null && defaults) {
-            throw usage("Duplicate entity type(s) specified: " + type.word);
+            throw usage("Duplicate entity type(s) specified: " + type.typeName);
         }
         if (defaults) {
             shortcuts.put(type, "");
@@ -184,7 +184,7 @@ public final class ConfigsCommand extends Tool {
 
     private Map<String, String> added() {
         if (add != null && addFile != null) {
-            throw new Failure("Only one of --add-config or --add-config-file must be specified");
+            throw new CommandException("Only one of --add-config or --add-config-file must be specified");
         }
         if (add != null) {
             return ConfigList.parse(add);

@@ -1,6 +1,6 @@
 package io.odradek.tools.configs;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +21,12 @@ final class Entities {
         CLIENTS("clients", "client-id"),
         IPS("ips", "ip");
 
-        final String word;
-        final String one;
+        final String typeName;
+        final String singular;
 
-        Type(String word, String one) {
-            this.word = word;
-            this.one = one;
+        Type(String typeName, String singular) {
+            this.typeName = typeName;
+            this.singular = singular;
         }
 
         boolean hasQuotas() {
@@ -40,7 +40,7 @@ final class Entities {
                 case GROUPS -> ConfigResource.Type.GROUP;
                 case CLIENT_METRICS -> ConfigResource.Type.CLIENT_METRICS;
                 case BROKER_LOGGERS -> ConfigResource.Type.BROKER_LOGGER;
-                case USERS, CLIENTS, IPS -> throw new IllegalStateException(word + " have quotas");
+                case USERS, CLIENTS, IPS -> throw new IllegalStateException(typeName + " have quotas");
             };
         }
     }
@@ -74,7 +74,7 @@ final class Entities {
     static List<Entity> of(List<String> types, List<String> names, Map<Type, String> shortcuts) {
         List<Entity> entities = new ArrayList<>();
         if (names.size() > types.size()) {
-            throw new Failure(
+            throw new CommandException(
                     "At least one entity type must be specified: --entity-name and --entity-default stand behind their --entity-type");
         }
         for (int i = 0; i < types.size(); i++) {
@@ -82,23 +82,23 @@ final class Entities {
         }
         shortcuts.forEach((type, name) -> entities.add(new Entity(type, name)));
         if (entities.isEmpty()) {
-            throw new Failure("At least one entity type must be specified: --entity-type, --topic, ...");
+            throw new CommandException("At least one entity type must be specified: --entity-type, --topic, ...");
         }
         for (Entity entity : entities) {
             if (entity.isDefault() && !entity.type().hasQuotas() && entity.type() != Type.BROKERS) {
-                throw new Failure(
-                        "--entity-default must not be specified with %s: name one".formatted(entity.type().word));
+                throw new CommandException(
+                        "--entity-default must not be specified with %s: name one".formatted(entity.type().typeName));
             }
         }
-        boolean together = entities.size() == 1
+        boolean compatible = entities.size() == 1
                 || (entities.size() == 2
                         && entities.stream().anyMatch(e -> e.type() == Type.USERS)
                         && entities.stream().anyMatch(e -> e.type() == Type.CLIENTS));
-        if (!together) {
+        if (!compatible) {
             Type first = entities.getFirst().type();
-            throw new Failure(
+            throw new CommandException(
                     entities.stream().allMatch(e -> e.type() == first)
-                            ? "Duplicate entity type(s) specified: " + first.word
+                            ? "Duplicate entity type(s) specified: " + first.typeName
                             : "Only 'users' and 'clients' entity types may be specified together");
         }
         entities.forEach(Entities::check);
@@ -110,38 +110,38 @@ final class Entities {
         switch (entity.type()) {
             case BROKERS, BROKER_LOGGERS -> {
                 if (name != null && !name.isEmpty() && !name.matches("\\d{1,9}")) {
-                    throw new Failure("The entity name for %s must be a valid integer broker id, but it is: %s"
-                            .formatted(entity.type().word, name));
+                    throw new CommandException("The entity name for %s must be a valid integer broker id, but it is: %s"
+                            .formatted(entity.type().typeName, name));
                 }
             }
             case TOPICS, GROUPS, CLIENT_METRICS, USERS, CLIENTS, IPS -> {}
         }
     }
 
-    private static Type type(String word) {
+    private static Type type(String typeName) {
         for (Type type : Type.values()) {
-            if (type.word.equals(word)) {
+            if (type.typeName.equals(typeName)) {
                 return type;
             }
         }
-        throw new Failure(
+        throw new CommandException(
                 "Invalid entity type %s, the entity type must be one of topics, clients, users, brokers, ips, groups"
-                        .formatted(word));
+                        .formatted(typeName));
     }
 
     /** What is wrong with changing all entities of a type at once. */
-    static String nameless(Type type) {
+    static String missingNameError(Type type) {
         return switch (type) {
             case USERS, CLIENTS, BROKERS, IPS ->
                 "An entity-name or default entity must be specified with --alter of users, clients, brokers or ips";
             case TOPICS, GROUPS, CLIENT_METRICS, BROKER_LOGGERS ->
-                "An entity name must be specified with --alter of " + type.word;
+                "An entity name must be specified with --alter of " + type.typeName;
         };
     }
 
     /** As sentences name it: {@code user-principal 'anna'}, {@code the default client-id}. */
     static String quotaName(String type, @Nullable String name) {
-        String word = type.equals("user") ? "user-principal" : type;
-        return name == null ? "the default " + word : "%s '%s'".formatted(word, name);
+        String typeName = type.equals("user") ? "user-principal" : type;
+        return name == null ? "the default " + typeName : "%s '%s'".formatted(typeName, name);
     }
 }

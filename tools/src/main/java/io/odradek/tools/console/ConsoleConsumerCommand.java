@@ -1,6 +1,6 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.Interrupts;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.io.BufferedOutputStream;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "kafka-console-consumer.sh", description = "Read topics and print their records to standard output.")
 public final class ConsoleConsumerCommand extends Tool {
-    private static final int SHUTDOWN_PATIENCE_SECONDS = 10;
+    private static final int SHUTDOWN_TIMEOUT_SECONDS = 10;
 
     private static final int OUTPUT_BUFFER_BYTES = 64 << 10;
     private static final int RANDOM_GROUPS = 100_000;
@@ -103,9 +103,9 @@ public final class ConsoleConsumerCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        Optional<String> complaint = ConsumerRules.complaint(this::isGiven, offset);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = ConsoleConsumerValidator.validationError(this::isGiven, offset);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         MessageFormatter lines = console.formatter(out());
         Properties settings = consumerSettings();
@@ -130,9 +130,9 @@ public final class ConsoleConsumerCommand extends Tool {
     private void consume(Properties settings, MessageFormatter lines, PrintStream output, CountDownLatch finished) {
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            Interrupts.stopInOrder(consumer::wakeup, finished, SHUTDOWN_PATIENCE_SECONDS);
+            ShutdownHooks.stopGracefully(consumer::wakeup, finished, SHUTDOWN_TIMEOUT_SECONDS);
             begin(consumer);
-            ConsumerLoop loop = new ConsumerLoop(consumer, lines, output, err(), maxMessages, timeoutMs, skipOnError);
+            ConsoleConsumerLoop loop = new ConsoleConsumerLoop(consumer, lines, output, err(), maxMessages, timeoutMs, skipOnError);
             loop.run(() -> processed++);
         }
     }
@@ -142,7 +142,7 @@ public final class ConsoleConsumerCommand extends Tool {
         String from = topic;
         if (from != null && partition != null) {
             TopicPartition only = new TopicPartition(from, partition);
-            OnePartition.requireExists(consumer, only);
+            PartitionCheck.requireExists(consumer, only);
             consumer.assign(List.of(only));
             seek(consumer, only);
         } else if (from != null) {

@@ -1,6 +1,6 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
@@ -37,7 +37,7 @@ public final class ConsoleProducerCommand extends Tool {
             "kafka.tools.ConsoleProducer$LineMessageReader",
             "kafka.tools.LineMessageReader");
 
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     @Option(
             names = "--bootstrap-server",
@@ -140,7 +140,7 @@ public final class ConsoleProducerCommand extends Tool {
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             // Ctrl-C must not lose what was typed before it.
-            Thread flush = Thread.ofPlatform().unstarted(() -> producer.close(CLOSE_PATIENCE));
+            Thread flush = Thread.ofPlatform().unstarted(() -> producer.close(CLOSE_TIMEOUT));
             Runtime.getRuntime().addShutdownHook(flush);
             pump(parser, producer);
             producer.flush();
@@ -161,7 +161,7 @@ public final class ConsoleProducerCommand extends Tool {
 
     private Properties readerSettings() {
         if (!LINE_READERS.contains(lineReader)) {
-            throw new Failure("--line-reader %s: line readers of one's own are not supported; leave the option out"
+            throw new CommandException("--line-reader %s: line readers of one's own are not supported; leave the option out"
                     .formatted(lineReader));
         }
         warnRenamed(oldReaderProperties, "property", "reader-property");
@@ -257,7 +257,7 @@ public final class ConsoleProducerCommand extends Tool {
         failed.incrementAndGet();
         err().printf(
                         "Error when sending message to topic %s with key: %s, value: %s: %s%n",
-                        record.topic(), bytes(record.key()), bytes(record.value()), Launcher.sentence(e));
+                        record.topic(), bytes(record.key()), bytes(record.value()), Launcher.errorMessage(e));
     }
 
     private static String bytes(byte @Nullable [] data) {

@@ -1,6 +1,6 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.Interrupts;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         name = "kafka-console-share-consumer.sh",
         description = "Read a topic as a member of a share group, print its records and acknowledge them.")
 public final class ConsoleShareConsumerCommand extends Tool {
-    private static final int SHUTDOWN_PATIENCE_SECONDS = 10;
+    private static final int SHUTDOWN_TIMEOUT_SECONDS = 10;
     private static final String NAME = "console-share-consumer";
 
     @Option(
@@ -79,16 +79,16 @@ public final class ConsoleShareConsumerCommand extends Tool {
         require(isGiven("topic"), "--topic is a required argument");
         require(isGiven("bootstrap-server"), "Missing required argument \"[bootstrap-server]\"");
         require(!(reject && release), "At most one of --reject and --release may be specified.");
-        requireApart("consumer-property", "command-property");
-        requireApart("consumer-config", "command-config");
-        requireApart("property", "formatter-property");
+        requireNotBoth("consumer-property", "command-property");
+        requireNotBoth("consumer-config", "command-config");
+        requireNotBoth("property", "formatter-property");
         Properties settings = settings();
         MessageFormatter lines = console.formatter(out());
         CountDownLatch finished = new CountDownLatch(1);
         try (lines;
                 var consumer =
                         new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            Interrupts.stopInOrder(consumer::wakeup, finished, SHUTDOWN_PATIENCE_SECONDS);
+            ShutdownHooks.stopGracefully(consumer::wakeup, finished, SHUTDOWN_TIMEOUT_SECONDS);
             consumer.subscribe(List.of(topic));
             consume(consumer, lines);
         } finally {
@@ -103,22 +103,22 @@ public final class ConsoleShareConsumerCommand extends Tool {
 
     /** What was fetched and not shown is released when the consumer closes. */
     private void consume(ShareConsumer<byte[], byte[]> consumer, MessageFormatter lines) {
-        Duration patience = Duration.ofMillis(timeoutMs < 0 ? Long.MAX_VALUE : timeoutMs);
+        Duration pollTimeout = Duration.ofMillis(timeoutMs < 0 ? Long.MAX_VALUE : timeoutMs);
         try {
             while (processed != maxMessages) {
-                ConsumerRecords<byte[], byte[]> records = consumer.poll(patience);
+                ConsumerRecords<byte[], byte[]> records = consumer.poll(pollTimeout);
                 if (records.isEmpty() && timeoutMs >= 0) {
                     return;
                 }
                 for (ConsumerRecord<byte[], byte[]> record : records) {
                     processed++;
-                    AcknowledgeType verdict = print(record, lines);
+                    AcknowledgeType ackType = print(record, lines);
                     // This flushes, so that no record is acknowledged before it is out.
                     if (System.out.checkError()) {
                         err().println("Unable to write to standard out, closing consumer.");
                         return;
                     }
-                    consumer.acknowledge(record, verdict);
+                    consumer.acknowledge(record, ackType);
                     if (processed == maxMessages) {
                         return;
                     }
@@ -138,7 +138,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
             }
             err().printf(
                             "Rejecting the record at %s-%d offset %d, which cannot be shown: %s%n",
-                            record.topic(), record.partition(), record.offset(), Launcher.sentence(e));
+                            record.topic(), record.partition(), record.offset(), Launcher.errorMessage(e));
             return AcknowledgeType.REJECT;
         }
         if (reject) {
@@ -147,7 +147,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
         return release ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT;
     }
 
-    private void requireApart(String old, String name) {
+    private void requireNotBoth(String old, String name) {
         require(
                 !(isGiven(old) && isGiven(name)),
                 "Options --%s and --%s cannot be specified together.".formatted(old, name));

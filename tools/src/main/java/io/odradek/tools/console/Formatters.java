@@ -1,6 +1,6 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.console.GroupRecordFormatter.Kind;
 import java.io.PrintStream;
 import java.util.Map;
@@ -21,16 +21,16 @@ final class Formatters {
     /** Kafka's own formatters under the names they have had; another class by its name. */
     static MessageFormatter named(String name, Map<String, ?> properties) {
         String simple = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
-        boolean isKafkas = name.equals(simple) || PACKAGES.stream().anyMatch(prefix -> name.startsWith(prefix));
-        MessageFormatter formatter = isKafkas
+        boolean builtIn = name.equals(simple) || PACKAGES.stream().anyMatch(prefix -> name.startsWith(prefix));
+        MessageFormatter formatter = builtIn
                 ? switch (simple) {
                     case "DefaultMessageFormatter" -> new RecordPrinter();
-                    case "LoggingMessageFormatter" -> new Logging();
-                    case "NoOpMessageFormatter" -> new Silent();
+                    case "LoggingMessageFormatter" -> new LoggingFormatter();
+                    case "NoOpMessageFormatter" -> new NoOpFormatter();
                     case "OffsetsMessageFormatter" -> new GroupRecordFormatter(Kind.OFFSETS);
                     case "GroupMetadataMessageFormatter" -> new GroupRecordFormatter(Kind.CLASSIC_GROUPS);
                     default ->
-                        throw new Failure(
+                        throw new CommandException(
                                 "--formatter %s: this version has DefaultMessageFormatter, LoggingMessageFormatter, NoOpMessageFormatter and, for __consumer_offsets, OffsetsMessageFormatter and GroupMetadataMessageFormatter"
                                         .formatted(name));
                 }
@@ -43,19 +43,19 @@ final class Formatters {
         try {
             return Utils.newInstance(name, MessageFormatter.class);
         } catch (ClassNotFoundException | LinkageError | ClassCastException e) {
-            throw new Failure(
+            throw new CommandException(
                     "--formatter %s: the class cannot be loaded; its jar must be in CLASSPATH".formatted(name), e);
         }
     }
 
     /** Prints nothing, for measuring. */
-    private static final class Silent implements MessageFormatter {
+    private static final class NoOpFormatter implements MessageFormatter {
         @Override
         public void writeTo(ConsumerRecord<byte[], byte[]> record, PrintStream output) {}
     }
 
     /** Prints as by default, and says on standard error what it printed. */
-    private static final class Logging implements MessageFormatter {
+    private static final class LoggingFormatter implements MessageFormatter {
         private final RecordPrinter printer = new RecordPrinter();
 
         @Override

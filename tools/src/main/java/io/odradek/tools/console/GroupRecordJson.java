@@ -30,7 +30,7 @@ public final class GroupRecordJson {
     private static final UUID NO_TOPIC_ID = new UUID(0, 0);
 
     /** Fields that a record goes without at these values. */
-    private static final Map<String, Long> LEFT_OUT = Map.of(
+    private static final Map<String, Long> OMITTED_DEFAULTS = Map.of(
             "metadataHash", 0L,
             "assignmentTimestamp", 0L,
             "deliveryCompleteCount", -1L,
@@ -86,9 +86,9 @@ public final class GroupRecordJson {
         for (RecordComponent component : message.getClass().getRecordComponents()) {
             try {
                 Object value = component.getAccessor().invoke(message);
-                Long leftOut = LEFT_OUT.get(component.getName());
-                if (leftOut == null || !(value instanceof Number number) || number.longValue() != leftOut) {
-                    json.put(component.getName(), shown(value));
+                Long omitted = OMITTED_DEFAULTS.get(component.getName());
+                if (omitted == null || !(value instanceof Number number) || number.longValue() != omitted) {
+                    json.put(component.getName(), toJson(value));
                 }
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("a message hides its " + component, e);
@@ -97,11 +97,11 @@ public final class GroupRecordJson {
         return json;
     }
 
-    private static @Nullable Object shown(@Nullable Object value) {
+    private static @Nullable Object toJson(@Nullable Object value) {
         return switch (value) {
             case null -> null;
             case Record message -> fields(message);
-            case List<?> list -> list.stream().map(GroupRecordJson::shown).toList();
+            case List<?> list -> list.stream().map(GroupRecordJson::toJson).toList();
             case UUID id -> topicId(id);
             case ByteBuffer bytes -> base64(bytes);
             default -> value;

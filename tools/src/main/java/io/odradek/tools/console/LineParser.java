@@ -1,6 +1,6 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,12 +52,12 @@ final class LineParser {
 
     private static void requireDifferent(String key, @Nullable String value, String otherKey, String otherValue) {
         if (otherValue.equals(value)) {
-            throw new Failure("%s and %s may not be equal".formatted(key, otherKey));
+            throw new CommandException("%s and %s may not be equal".formatted(key, otherKey));
         }
     }
 
     /**
-     * @throws Failure when the line lacks a separator and {@code ignore.error} is not set
+     * @throws CommandException when the line lacks a separator and {@code ignore.error} is not set
      */
     ProducerRecord<byte[], byte[]> parse(String line) {
         lineNumber++;
@@ -84,7 +84,7 @@ final class LineParser {
     private int find(String text, String separator, String what, String line) {
         int at = text.indexOf(separator);
         if (at < 0 && !ignoreError) {
-            throw new Failure("No %s found on line number %d: '%s'".formatted(what, lineNumber, line));
+            throw new CommandException("No %s found on line number %d: '%s'".formatted(what, lineNumber, line));
         }
         return at;
     }
@@ -102,7 +102,7 @@ final class LineParser {
             } else if (ignoreError) {
                 headers.add(new RecordHeader(pair, (byte[]) null));
             } else {
-                throw new Failure(
+                throw new CommandException(
                         "No header key separator found in pair '%s' on line number %d".formatted(pair, lineNumber));
             }
         }
@@ -111,7 +111,7 @@ final class LineParser {
 
     private String requireName(String name) {
         if (name.equals(nullMarker)) {
-            throw new Failure(
+            throw new CommandException(
                     "Header keys should not be equal to the null marker '%s' as they can't be null (line number %d)"
                             .formatted(name, lineNumber));
         }

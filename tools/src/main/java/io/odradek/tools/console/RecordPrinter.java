@@ -1,6 +1,6 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -58,14 +58,14 @@ final class RecordPrinter implements MessageFormatter {
         }
     }
 
-    private static boolean flag(Map<String, ?> configs, String key, boolean otherwise) {
+    private static boolean flag(Map<String, ?> configs, String key, boolean fallback) {
         Object value = configs.get(key);
-        return value == null ? otherwise : Boolean.parseBoolean(value.toString().strip());
+        return value == null ? fallback : Boolean.parseBoolean(value.toString().strip());
     }
 
-    private static byte[] text(Map<String, ?> configs, String key, byte[] otherwise) {
+    private static byte[] text(Map<String, ?> configs, String key, byte[] fallback) {
         Object value = configs.get(key);
-        return value == null ? otherwise : utf8(value.toString());
+        return value == null ? fallback : utf8(value.toString());
     }
 
     private static byte[] utf8(String text) {
@@ -92,7 +92,7 @@ final class RecordPrinter implements MessageFormatter {
             deserializer.configure(own, isKey);
             return deserializer;
         } catch (ReflectiveOperationException | ClassCastException e) {
-            throw new Failure(
+            throw new CommandException(
                     "%s: the deserializer %s cannot be used (%s); its jar must be in CLASSPATH".formatted(key, name, e),
                     e);
         }
@@ -121,10 +121,10 @@ final class RecordPrinter implements MessageFormatter {
             headers(record, output);
         }
         if (printKey) {
-            line.field(shown(keyDeserializer, record, record.key()));
+            line.field(render(keyDeserializer, record, record.key()));
         }
         if (printValue) {
-            line.field(shown(valueDeserializer, record, record.value()));
+            line.field(render(valueDeserializer, record, record.value()));
         }
         output.writeBytes(lineSeparator);
     }
@@ -170,14 +170,14 @@ final class RecordPrinter implements MessageFormatter {
             }
             isFirst = false;
             output.writeBytes(utf8(header.key() + ":"));
-            output.writeBytes(shown(headersDeserializer, record, header.value()));
+            output.writeBytes(render(headersDeserializer, record, header.value()));
         }
         if (isFirst) {
             output.writeBytes(utf8("NO_HEADERS"));
         }
     }
 
-    private byte[] shown(
+    private byte[] render(
             @Nullable Deserializer<?> deserializer, ConsumerRecord<byte[], byte[]> record, byte @Nullable [] data) {
         if (data == null) {
             return nullLiteral;

@@ -1,7 +1,7 @@
 package io.odradek.tools.demo;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.util.Properties;
@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 @Command(name = "await", description = "Wait until the cluster has as many brokers.")
 final class AwaitCommand extends Tool {
 
-    private static final int ATTEMPT_MS = 2_000;
-    private static final int PAUSE_MS = 50;
+    private static final int REQUEST_TIMEOUT_MS = 2_000;
+    private static final int BACKOFF_MS = 50;
 
     @Mixin
     private final AdminConnection connection = new AdminConnection();
@@ -34,7 +34,7 @@ final class AwaitCommand extends Tool {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         Properties properties = connection.properties();
         properties.setProperty(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, "100");
-        String last = "no broker answered";
+        String lastFailure = "no broker answered";
         try (Admin admin = Admin.create(properties)) {
             while (System.nanoTime() < deadline) {
                 try {
@@ -42,18 +42,18 @@ final class AwaitCommand extends Tool {
                     if (found >= brokers) {
                         return 0;
                     }
-                    last = "only %d of %d brokers are registered".formatted(found, brokers);
+                    lastFailure = "only %d of %d brokers are registered".formatted(found, brokers);
                 } catch (Exception e) {
-                    last = Launcher.sentence(e);
+                    lastFailure = Launcher.errorMessage(e);
                 }
-                Thread.sleep(PAUSE_MS);
+                Thread.sleep(BACKOFF_MS);
             }
         }
-        throw new Failure("The cluster was not ready within %d s: %s".formatted(timeoutSeconds, last));
+        throw new CommandException("The cluster was not ready within %d s: %s".formatted(timeoutSeconds, lastFailure));
     }
 
     private static int brokers(Admin admin) throws Exception {
-        return admin.describeCluster(new DescribeClusterOptions().timeoutMs(ATTEMPT_MS))
+        return admin.describeCluster(new DescribeClusterOptions().timeoutMs(REQUEST_TIMEOUT_MS))
                 .nodes()
                 .get()
                 .size();

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "odradek-demo.sh",
         description = "The demonstration behind deploy/local-cluster.",
-        subcommands = {AwaitCommand.class, RunCommand.class})
+        subcommands = {AwaitCommand.class, DemoRunCommand.class})
 public final class DemoCommand extends Tool {
 
     public static void main(String[] args) {

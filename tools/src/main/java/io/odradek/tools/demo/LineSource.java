@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
 final class LineSource {
 
     /** A longer line continues in the next record. */
-    static final int RECORD_BYTES_MAX = 64 << 10;
+    static final int MAX_RECORD_BYTES = 64 << 10;
 
     private final InputStream in;
 
     LineSource(InputStream in) {
-        this.in = new BufferedInputStream(in, RECORD_BYTES_MAX);
+        this.in = new BufferedInputStream(in, MAX_RECORD_BYTES);
     }
 
     /** The next record, or null at the end of the stream. */
     byte @Nullable [] next() throws IOException {
         ByteArrayOutputStream record = new ByteArrayOutputStream();
-        while (record.size() < RECORD_BYTES_MAX) {
+        while (record.size() < MAX_RECORD_BYTES) {
             int b = in.read();
             if (b < 0) {
                 break;

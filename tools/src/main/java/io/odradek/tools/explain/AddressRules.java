@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Address;
-import io.odradek.tools.explain.facts.Broker;
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Reach;
-import io.odradek.tools.explain.gather.Bootstrap;
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.explain.gather.BootstrapProbe;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,20 +18,20 @@ import java.util.stream.Collectors;
  *
  * @param probed what came of trying the addresses of all listeners
  */
-record AddressRules(Facts facts, Commands commands, Map<Address, Reach> probed) {
+record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddress, Reachability> probed) {
 
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        Map<String, Map<Integer, Address>> listeners = new TreeMap<>();
-        List<Broker> answering =
-                facts.brokers().stream().filter(Broker::answers).toList();
-        for (Broker broker : answering) {
+        Map<String, Map<Integer, NodeAddress>> listeners = new TreeMap<>();
+        List<BrokerFacts> responsive =
+                facts.brokers().stream().filter(BrokerFacts::responds).toList();
+        for (BrokerFacts broker : responsive) {
             List<String> others = new ArrayList<>();
             broker.advertised().forEach((name, address) -> {
                 listeners.computeIfAbsent(name, _ -> new TreeMap<>()).put(broker.id(), address);
-                Reach reach = probed.get(address);
+                Reachability reach = probed.get(address);
                 if (reach != null && !address.equals(broker.address())) {
-                    others.add(" On listener %s it advertises %s, which %s.".formatted(name, address, reach.words()));
+                    others.add(" On listener %s it advertises %s, which %s.".formatted(name, address, reach.description()));
                 }
             });
             findings.add(Finding.ok(
@@ -45,24 +45,24 @@ record AddressRules(Facts facts, Commands commands, Map<Address, Reach> probed) 
                                             : "",
                                     String.join("", others))));
         }
-        listeners.forEach((name, addresses) -> odd(name, addresses).ifPresent(findings::add));
+        listeners.forEach((name, addresses) -> inconsistency(name, addresses).ifPresent(findings::add));
         return findings;
     }
 
     /** A listener may be meant for another network; it is suspect where brokers differ or collide. */
-    private Optional<Finding> odd(String listener, Map<Integer, Address> addresses) {
-        boolean someWork = addresses.values().stream().anyMatch(address -> probed.get(address) == Reach.CONNECTS);
+    private Optional<Finding> inconsistency(String listener, Map<Integer, NodeAddress> addresses) {
+        boolean someWork = addresses.values().stream().anyMatch(address -> probed.get(address) == Reachability.CONNECTS);
         boolean someRemote = addresses.values().stream().anyMatch(address -> !address.isLoopback());
         List<String> faults = new ArrayList<>();
         addresses.forEach((broker, address) -> {
-            Reach reach = probed.get(address);
-            String told = "broker %d advertises %s, ".formatted(broker, address);
+            Reachability reach = probed.get(address);
+            String prefix = "broker %d advertises %s, ".formatted(broker, address);
             if (reach != null && Collections.frequency(addresses.values(), address) > 1) {
-                faults.add(told + "as another broker does");
+                faults.add(prefix + "as another broker does");
             } else if (address.isLoopback() && someRemote) {
-                faults.add(told + "a loopback address, unlike the others");
-            } else if (reach != null && reach != Reach.CONNECTS && someWork) {
-                faults.add(told + "which " + reach.words() + ", unlike the others");
+                faults.add(prefix + "a loopback address, unlike the others");
+            } else if (reach != null && reach != Reachability.CONNECTS && someWork) {
+                faults.add(prefix + "which " + reach.description() + ", unlike the others");
             }
         });
         return faults.isEmpty()
@@ -76,19 +76,19 @@ record AddressRules(Facts facts, Commands commands, Map<Address, Reach> probed) 
     }
 
     /** Why no bootstrap address gave an answer. */
-    static Finding unreachable(Bootstrap bootstrap, String protocol) {
-        String refusal = bootstrap.refusal();
+    static Finding unreachable(BootstrapProbe bootstrap, String protocol) {
+        String refusal = bootstrap.authenticationError();
         if (refusal != null) {
             return Finding.problem(
                     "login-failed",
-                    "A broker answers, but authentication by %s failed: %s".formatted(protocol, Words.closed(refusal)),
+                    "A broker answers, but authentication by %s failed: %s".formatted(protocol, FindingFormat.withFullStop(refusal)),
                     "Correct the credentials, sasl.mechanism or the trust store in the file of --command-config.");
         }
         String tried = bootstrap.failed().entrySet().stream()
-                .map(one -> one.getKey() + " " + one.getValue().words())
+                .map(one -> one.getKey() + " " + one.getValue().description())
                 .sorted()
                 .collect(Collectors.joining("; "));
-        return bootstrap.failed().containsValue(Reach.CONNECTS)
+        return bootstrap.failed().containsValue(Reachability.CONNECTS)
                 ? Finding.problem(
                         "no-kafka-answer",
                         "%s, but no broker answers by %s. Probably the listener has another security protocol, the port is a controller's or another program's, or the broker is frozen or still starting."

@@ -1,20 +1,20 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Broker;
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Partition;
-import io.odradek.tools.explain.facts.Reach;
+import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.Reachability;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Brokers that are down, frozen, or not where they say. Pure. */
-record BrokerRules(Facts facts, Commands commands) {
+record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
 
     /** About every broker. */
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         facts.brokers().stream()
-                .filter(broker -> !broker.answers())
+                .filter(broker -> !broker.responds())
                 .map(this::finding)
                 .forEach(findings::add);
         facts.partitions().stream()
@@ -32,21 +32,21 @@ record BrokerRules(Facts facts, Commands commands) {
                 .flatMap(one -> one.replicas().stream())
                 .distinct()
                 .sorted()
-                .filter(id -> !facts.answers(id))
+                .filter(id -> !facts.responds(id))
                 .map(id -> facts.broker(id).map(this::finding).orElseGet(() -> unlisted(id)))
                 .toList();
     }
 
-    private Finding finding(Broker broker) {
-        if (!facts.isAway(broker.id())) {
-            return misplaced(broker);
+    private Finding finding(BrokerFacts broker) {
+        if (!facts.isUnavailable(broker.id())) {
+            return wrongAddress(broker);
         }
         String state = broker.fenced() ? "is fenced" : "does not answer";
-        if (broker.reach() == Reach.CONNECTS) {
+        if (broker.reach() == Reachability.CONNECTS) {
             return Finding.problem(
                     "broker-unresponsive",
                     "Broker %d %s, although %s accepts connections. Probably its process is frozen, is starting or stopping, or cannot reach the controllers.%s"
-                            .formatted(broker.id(), state, broker.address(), holdings(broker.id())),
+                            .formatted(broker.id(), state, broker.address(), impact(broker.id())),
                     "Read the end of server.log of broker %d on %s, and restart it if the log stands still. Then:"
                             .formatted(broker.id(), broker.address().host()),
                     commands.explain(""));
@@ -56,32 +56,32 @@ record BrokerRules(Facts facts, Commands commands) {
                 "Broker %d is %s: it %s, and %s %s.%s"
                         .formatted(
                                 broker.id(),
-                                broker.reach() == Reach.REFUSED ? "down" : "down or cut off",
+                                broker.reach() == Reachability.REFUSED ? "down" : "down or cut off",
                                 state,
                                 broker.address(),
-                                broker.reach().words(),
-                                holdings(broker.id())),
+                                broker.reach().description(),
+                                impact(broker.id())),
                 "Start broker %d on %s; the end of its server.log tells why it ended. Then:"
                         .formatted(broker.id(), broker.address().host()),
                 commands.explain(""));
     }
 
-    private Finding misplaced(Broker broker) {
-        List<Partition> led = facts.where(one -> one.leader() == broker.id());
-        boolean isMute = broker.reach() == Reach.CONNECTS;
+    private Finding wrongAddress(BrokerFacts broker) {
+        List<PartitionFacts> led = facts.where(one -> one.leader() == broker.id());
+        boolean connectsOnly = broker.reach() == Reachability.CONNECTS;
         return Finding.problem(
-                isMute ? "address-silent" : "address-wrong",
+                connectsOnly ? "address-silent" : "address-wrong",
                 "Broker %d counts as running, and clients are told to reach it at %s, which %s. %s Clients on this machine time out on %s."
                         .formatted(
                                 broker.id(),
                                 broker.address(),
-                                isMute
+                                connectsOnly
                                         ? "accepts connections but gives no Kafka answer"
-                                        : broker.reach().words(),
-                                isMute
+                                        : broker.reach().description(),
+                                connectsOnly
                                         ? "Probably another program or security protocol is behind that address, or the broker is overloaded."
                                         : "Probably its advertised.listeners is wrong for this network, or a firewall or port mapping is.",
-                                led.isEmpty() ? "whatever it leads" : Words.partitions(led) + ", which it leads"),
+                                led.isEmpty() ? "whatever it leads" : FindingFormat.partitions(led) + ", which it leads"),
                 "Set advertised.listeners of broker %d to an address at which clients reach it, and restart it. Then:"
                         .formatted(broker.id()),
                 commands.explain("--addresses"));
@@ -91,19 +91,19 @@ record BrokerRules(Facts facts, Commands commands) {
         return Finding.problem(
                 "broker-unlisted",
                 "Clients of this listener are not told of broker %d: it was unregistered, or has no listener of this name.%s"
-                        .formatted(id, holdings(id)),
+                        .formatted(id, impact(id)),
                 "Start broker %d with the same listener names as the others, or move its replicas with kafka-reassign-partitions.sh."
                         .formatted(id),
                 commands.of("topics", "--describe --under-replicated-partitions"));
     }
 
-    private String holdings(int broker) {
-        List<Partition> held = facts.where(one -> one.replicas().contains(broker));
-        List<Partition> led = facts.where(one -> one.leader() == broker);
-        return (held.isEmpty() ? "" : " Its replica is missing from " + Words.partitions(held) + ".")
+    private String impact(int broker) {
+        List<PartitionFacts> hosted = facts.where(one -> one.replicas().contains(broker));
+        List<PartitionFacts> led = facts.where(one -> one.leader() == broker);
+        return (hosted.isEmpty() ? "" : " Its replica is missing from " + FindingFormat.partitions(hosted) + ".")
                 + (led.isEmpty()
                         ? ""
-                        : " It is still named as the leader of " + Words.partitions(led)
+                        : " It is still named as the leader of " + FindingFormat.partitions(led)
                                 + ", which clients cannot use.");
     }
 }

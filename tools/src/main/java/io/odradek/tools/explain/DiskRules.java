@@ -1,36 +1,36 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Broker;
-import io.odradek.tools.explain.facts.Directory;
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Partition;
+import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.LogDirFacts;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Log directories that are full or have failed. Pure. */
-record DiskRules(Facts facts, Commands commands) {
+record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
 
     /**
-     * @param everywhere also about directories that hold none of the partitions in question
+     * @param clusterWide also about directories that hold none of the partitions in question
      */
-    List<Finding> findings(boolean everywhere) {
+    List<Finding> findings(boolean clusterWide) {
         List<Finding> findings = new ArrayList<>();
-        for (Broker broker : facts.brokers()) {
-            for (Directory directory : facts.after().directoriesOf(broker.id())) {
+        for (BrokerFacts broker : facts.brokers()) {
+            for (LogDirFacts directory : facts.after().directoriesOf(broker.id())) {
                 if (!directory.failed() && !directory.isFull() && !directory.isNearlyFull()) {
                     continue;
                 }
-                List<Partition> hit = facts.where(one -> directory.failed()
+                List<PartitionFacts> affected = facts.where(one -> directory.failed()
                         ? one.replicas().contains(broker.id())
-                                && facts.after().home(broker.id(), one.id()).isEmpty()
+                                && facts.after().directoryOf(broker.id(), one.id()).isEmpty()
                         : directory.sizes().containsKey(one.id()));
-                if (everywhere || !hit.isEmpty()) {
+                if (clusterWide || !affected.isEmpty()) {
                     findings.add(
                             directory.failed()
-                                    ? failed(broker.id(), directory, hit)
-                                    : full(broker.id(), directory, hit));
+                                    ? failed(broker.id(), directory, affected)
+                                    : full(broker.id(), directory, affected));
                 }
             }
         }
@@ -38,29 +38,29 @@ record DiskRules(Facts facts, Commands commands) {
     }
 
     /** Whether a disk is why this replica does not keep up. */
-    boolean explains(int broker, Partition partition) {
+    boolean explains(int broker, PartitionFacts partition) {
         return facts.after()
-                .home(broker, partition.id())
-                .map(Directory::isFull)
-                .orElseGet(() -> facts.after().directoriesOf(broker).stream().anyMatch(Directory::failed));
+                .directoryOf(broker, partition.id())
+                .map(LogDirFacts::isFull)
+                .orElseGet(() -> facts.after().directoriesOf(broker).stream().anyMatch(LogDirFacts::failed));
     }
 
-    private Finding failed(int broker, Directory directory, List<Partition> hit) {
+    private Finding failed(int broker, LogDirFacts directory, List<PartitionFacts> affected) {
         return Finding.problem(
                 "directory-failed",
                 "The log directory %s of broker %d has failed, and stays offline until the broker restarts.%s"
                         .formatted(
                                 directory.path(),
                                 broker,
-                                hit.isEmpty()
+                                affected.isEmpty()
                                         ? ""
-                                        : " The broker has no working replica of " + Words.partitions(hit) + "."),
+                                        : " The broker has no working replica of " + FindingFormat.partitions(affected) + "."),
                 "Check or replace that disk (server.log has the error), then restart broker %d once this says it is safe:"
                         .formatted(broker),
                 commands.explain("--stop ?", broker));
     }
 
-    private Finding full(int broker, Directory directory, List<Partition> hit) {
+    private Finding full(int broker, LogDirFacts directory, List<PartitionFacts> affected) {
         Map<String, Long> byTopic = new TreeMap<>();
         directory.sizes().forEach((partition, size) -> byTopic.merge(partition.topic(), size, Long::sum));
         String text = "The disk of %s on broker %d is %s, with %s left.%s Replicas take %s of it."
@@ -68,12 +68,12 @@ record DiskRules(Facts facts, Commands commands) {
                         directory.path(),
                         broker,
                         directory.isFull() ? "full" : "nearly full",
-                        Words.bytes(directory.usableBytes()),
-                        directory.isFull() && !hit.isEmpty()
-                                ? " Appends to " + Words.partitions(hit)
+                        FindingFormat.bytes(directory.usableBytes()),
+                        directory.isFull() && !affected.isEmpty()
+                                ? " Appends to " + FindingFormat.partitions(affected)
                                         + " fail there with KAFKA_STORAGE_ERROR until there is room."
                                 : "",
-                        Words.bytes(byTopic.values().stream()
+                        FindingFormat.bytes(byTopic.values().stream()
                                 .mapToLong(Long::longValue)
                                 .sum()));
         List<String> next = new ArrayList<>(
@@ -86,7 +86,7 @@ record DiskRules(Facts facts, Commands commands) {
                             .filter(one -> one.topic().equals(largest.getKey()))
                             .count();
                     next.add("Or keep less of the largest topic there, %s (%s). This shows what half would cost:"
-                            .formatted(largest.getKey(), Words.bytes(largest.getValue())));
+                            .formatted(largest.getKey(), FindingFormat.bytes(largest.getValue())));
                     next.add(commands.explain(
                             "--topic ? --set ?",
                             largest.getKey(),

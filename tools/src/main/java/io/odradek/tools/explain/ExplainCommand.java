@@ -3,9 +3,9 @@ package io.odradek.tools.explain;
 import io.odradek.tools.cli.AdminConnection;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
-import io.odradek.tools.explain.facts.Address;
-import io.odradek.tools.explain.gather.Bootstrap;
-import io.odradek.tools.explain.gather.Timing;
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.gather.BootstrapProbe;
+import io.odradek.tools.explain.gather.DiagnosisTiming;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ public final class ExplainCommand extends Tool {
             names = "--timeout-ms",
             paramLabel = "<ms>",
             description = "How long each step waits for answers. Default: 3000.")
-    private int timeoutMs = (int) Timing.DEFAULT.patience().toMillis();
+    private int timeoutMs = (int) DiagnosisTiming.DEFAULT.timeout().toMillis();
 
     @Option(names = "--scripts-in", hidden = true)
     private String scripts = "bin";
@@ -101,8 +101,8 @@ public final class ExplainCommand extends Tool {
 
     @Override
     public Integer call() {
-        Explanation explanation = ask(question(), timing());
-        (json ? List.of(explanation.json()) : ExplanationText.lines(explanation)).forEach(out()::println);
+        Explanation explanation = explain(question(), timing());
+        (json ? List.of(explanation.json()) : ExplanationFormatter.lines(explanation)).forEach(out()::println);
         return status(explanation);
     }
 
@@ -112,7 +112,7 @@ public final class ExplainCommand extends Tool {
         }
         return explanation.findings().stream()
                         .map(Finding::cause)
-                        .anyMatch(Set.of(GapRules.DENIED, GapRules.MISSED)::contains)
+                        .anyMatch(Set.of(MissingFactRules.DENIED, MissingFactRules.MISSED)::contains)
                 ? INCOMPLETE
                 : 0;
     }
@@ -178,41 +178,41 @@ public final class ExplainCommand extends Tool {
         return changes;
     }
 
-    private Timing timing() {
+    private DiagnosisTiming timing() {
         require(
                 timeoutMs >= 100 && (sampleMs == null || sampleMs >= 100),
                 "--timeout-ms and --sample-ms are milliseconds, 100 or more");
-        Duration patience = Duration.ofMillis(timeoutMs);
+        Duration timeout = Duration.ofMillis(timeoutMs);
         return sampleMs == null
-                ? new Timing(patience, Timing.DEFAULT.window(), Timing.DEFAULT.groupWindow())
-                : new Timing(patience, Duration.ofMillis(sampleMs), Duration.ofMillis(sampleMs));
+                ? new DiagnosisTiming(timeout, DiagnosisTiming.DEFAULT.window(), DiagnosisTiming.DEFAULT.groupWindow())
+                : new DiagnosisTiming(timeout, Duration.ofMillis(sampleMs), Duration.ofMillis(sampleMs));
     }
 
-    private Explanation ask(Function<Explainer, Explanation> question, Timing timing) {
+    private Explanation explain(Function<Explainer, Explanation> question, DiagnosisTiming timing) {
         Properties settings = connection.properties();
-        List<Address> given = Stream.of(settings.getProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG)
+        List<NodeAddress> given = Stream.of(settings.getProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG)
                         .split(","))
-                .map(text -> Address.parse(text)
+                .map(text -> NodeAddress.parse(text)
                         .orElseThrow(() -> usage("--bootstrap-server takes host:port, not '" + text + "'")))
                 .distinct()
                 .toList();
         AdminClientConfig config = new AdminClientConfig(settings);
-        Bootstrap bootstrap = Bootstrap.ask(given, config, timing.patience());
-        if (bootstrap.answering().isEmpty()) {
+        BootstrapProbe bootstrap = BootstrapProbe.probe(given, config, timing.timeout());
+        if (bootstrap.responsive().isEmpty()) {
             return new Explanation(
                     "Why does the cluster not answer?",
                     List.of(AddressRules.unreachable(
                             bootstrap, config.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG))));
         }
-        String answering = bootstrap.answering().getFirst().toString();
-        settings.setProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, answering);
-        Commands commands = new Commands(
+        String responsive = bootstrap.responsive().getFirst().toString();
+        settings.setProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, responsive);
+        SuggestedCommands commands = new SuggestedCommands(
                 scripts,
-                answering,
+                responsive,
                 connection.commandConfig().map(Path::toString).orElse(null));
         Admin admin = Admin.create(settings);
         try {
-            return question.apply(new Explainer(admin, timing, bootstrap.told(), _ -> commands));
+            return question.apply(new Explainer(admin, timing, bootstrap.knownBrokers(), _ -> commands));
         } finally {
             // Calls that a frozen broker still owes are not waited for.
             admin.close(Duration.ofMillis(100));

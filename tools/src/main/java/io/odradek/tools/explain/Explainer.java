@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Address;
-import io.odradek.tools.explain.facts.Change;
-import io.odradek.tools.explain.facts.Partition;
-import io.odradek.tools.explain.gather.Survey;
-import io.odradek.tools.explain.gather.Timing;
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.gather.FactCollector;
+import io.odradek.tools.explain.gather.DiagnosisTiming;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Explainer {
     private final Admin admin;
-    private final Timing timing;
-    private final List<Node> told;
-    private final Function<String, Commands> commands;
+    private final DiagnosisTiming timing;
+    private final List<Node> knownBrokers;
+    private final Function<String, SuggestedCommands> commands;
 
     /** Its commands are for the folder of the distribution, and name a broker that answered. The caller closes the client. */
     public Explainer(Admin admin) {
@@ -36,22 +36,22 @@ public final class Explainer {
 
     /** @param commandConfig the file that its commands name after {@code --command-config}, if they need one */
     public Explainer(Admin admin, @Nullable String commandConfig) {
-        this(admin, Timing.DEFAULT, List.of(), entrance -> new Commands("bin", entrance, commandConfig));
+        this(admin, DiagnosisTiming.DEFAULT, List.of(), bootstrapAddress -> new SuggestedCommands("bin", bootstrapAddress, commandConfig));
     }
 
     /** @param commands for the address of a broker that answered */
-    Explainer(Admin admin, Timing timing, List<Node> told, Function<String, Commands> commands) {
+    Explainer(Admin admin, DiagnosisTiming timing, List<Node> knownBrokers, Function<String, SuggestedCommands> commands) {
         this.admin = admin;
         this.timing = timing;
-        this.told = List.copyOf(told);
+        this.knownBrokers = List.copyOf(knownBrokers);
         this.commands = commands;
     }
 
     /** A healthy cluster has no findings. */
     public Explanation cluster() {
-        return answer("Is anything wrong with the cluster?", (survey, next) -> {
+        return explain("Is anything wrong with the cluster?", (survey, next) -> {
             boolean securityLegacy = survey.isSecurityLegacy();
-            return new Answers(survey.cluster(), next).cluster(securityLegacy);
+            return new DiagnosisRules(survey.cluster(), next).cluster(securityLegacy);
         });
     }
 
@@ -66,46 +66,46 @@ public final class Explainer {
 
     /** It is safe unless the severity is {@link Severity#PROBLEM}. */
     public Explanation stop(Set<Integer> nodes) {
-        return answer(
-                "Is it safe to stop " + Words.ids("node", nodes) + " now?",
-                (survey, next) -> new Answers(survey.stop(nodes), next).stop(nodes));
+        return explain(
+                "Is it safe to stop " + FindingFormat.ids("node", nodes) + " now?",
+                (survey, next) -> new DiagnosisRules(survey.stop(nodes), next).stop(nodes));
     }
 
     public Explanation group(String group) {
-        return answer(
+        return explain(
                 "Does group " + group + " move?",
-                (survey, next) -> new Answers(survey.group(group), next).group(group));
+                (survey, next) -> new DiagnosisRules(survey.group(group), next).group(group));
     }
 
     public Explanation addresses() {
-        return answer(
+        return explain(
                 "Which addresses are clients told, and do they work from here?",
-                (survey, next) -> new Answers(survey.nodes(), next).addresses(survey.listeners()));
+                (survey, next) -> new DiagnosisRules(survey.nodes(), next).addresses(survey.listeners()));
     }
 
     /** What setting these keys would do. A broker without a name stands for the defaults of all. */
     public Explanation config(ConfigResource resource, Map<String, String> changes) {
-        return answer(
+        return explain(
                 "What would changing %s of %s do?"
-                        .formatted(Words.all(new TreeSet<>(changes.keySet())), ChangeRules.subject(resource)),
+                        .formatted(FindingFormat.all(new TreeSet<>(changes.keySet())), ConfigChangeRules.subject(resource)),
                 (survey, next) -> {
-                    Change change = survey.validate(resource, changes);
-                    return new Answers(survey.reachOf(change), next).config(change);
+                    ProposedConfigChange change = survey.validate(resource, changes);
+                    return new DiagnosisRules(survey.affectedBy(change), next).config(change);
                 });
     }
 
-    private Explanation partitions(String subject, String topic, Predicate<Partition> wanted) {
-        return answer(
+    private Explanation partitions(String subject, String topic, Predicate<PartitionFacts> filter) {
+        return explain(
                 "Is anything wrong with " + subject + "?",
-                (survey, next) -> new Answers(survey.topic(topic, wanted), next).topic(subject));
+                (survey, next) -> new DiagnosisRules(survey.topic(topic, filter), next).topic(subject));
     }
 
-    private Explanation answer(String question, BiFunction<Survey, Commands, List<Finding>> findings) {
-        Survey survey = new Survey(admin, timing, told);
-        Optional<Address> entrance = survey.entrance();
-        Commands next = commands.apply(entrance.map(Address::toString).orElse("HOST:PORT"));
+    private Explanation explain(String question, BiFunction<FactCollector, SuggestedCommands, List<Finding>> findings) {
+        FactCollector collector = new FactCollector(admin, timing, knownBrokers);
+        Optional<NodeAddress> bootstrapAddress = collector.responsiveAddress();
+        SuggestedCommands next = commands.apply(bootstrapAddress.map(NodeAddress::toString).orElse("HOST:PORT"));
         return Explanation.of(
                 question,
-                entrance.isPresent() ? findings.apply(survey, next) : new Answers(survey.nodes(), next).unreachable());
+                bootstrapAddress.isPresent() ? findings.apply(collector, next) : new DiagnosisRules(collector.nodes(), next).unreachable());
     }
 }

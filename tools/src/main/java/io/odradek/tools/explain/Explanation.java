@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** The answer to a question, the worst findings first. Pure. */
 public record Explanation(String question, List<Finding> findings) {
-    private static final int OF_ONE_CAUSE = 4;
+    private static final int MAX_PER_CAUSE = 4;
 
     public Explanation {
         findings = List.copyOf(findings);
@@ -24,14 +24,14 @@ public record Explanation(String question, List<Finding> findings) {
                         one -> one.severity() + one.cause(), LinkedHashMap::new, Collectors.toList()));
         List<Finding> kept = new ArrayList<>();
         for (List<Finding> same : byCause.values()) {
-            if (same.size() <= OF_ONE_CAUSE || same.getFirst().severity() == Severity.OK) {
+            if (same.size() <= MAX_PER_CAUSE || same.getFirst().severity() == Severity.OK) {
                 kept.addAll(same);
             } else {
-                kept.addAll(same.subList(0, OF_ONE_CAUSE - 1));
+                kept.addAll(same.subList(0, MAX_PER_CAUSE - 1));
                 kept.add(new Finding(
                         same.getFirst().severity(),
                         same.getFirst().cause(),
-                        Words.count(same.size() - OF_ONE_CAUSE + 1, "more finding") + " have this cause.",
+                        FindingFormat.count(same.size() - MAX_PER_CAUSE + 1, "more finding") + " have this cause.",
                         List.of("Deal with those above and ask again, or ask about one topic or group.")));
             }
         }
@@ -50,12 +50,12 @@ public record Explanation(String question, List<Finding> findings) {
                 "question",
                 question,
                 "severity",
-                severity().word(),
+                severity().label(),
                 "findings",
                 findings.stream()
                         .map(one -> Json.object(
                                 "severity",
-                                one.severity().word(),
+                                one.severity().label(),
                                 "cause",
                                 one.cause(),
                                 "text",

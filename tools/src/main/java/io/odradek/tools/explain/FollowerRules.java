@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Broker;
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Partition;
-import io.odradek.tools.explain.facts.Sample;
-import io.odradek.tools.explain.facts.Settings;
+import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.ClusterSample;
+import io.odradek.tools.explain.facts.ConfigFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Why replicas are out of sync, where neither a missing broker nor a disk explains it. Pure. */
-record FollowerRules(Facts facts, Commands commands) {
-    private static final long RAISED_RATE_MIN = 10L << 20;
+record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
+    private static final long MIN_SUGGESTED_RATE = 10L << 20;
 
     private enum Reason {
         BLOCKED_MOVE,
@@ -30,13 +30,13 @@ record FollowerRules(Facts facts, Commands commands) {
     /** A reason, and the broker at which to look for it. */
     private record Cause(Reason reason, int broker) {}
 
-    private record Replica(Partition partition, int broker) {}
+    private record Replica(PartitionFacts partition, int broker) {}
 
     private record Throttle(int broker, String key, long rate) {}
 
     List<Finding> findings() {
         Map<Cause, List<Replica>> byCause = new LinkedHashMap<>();
-        for (Partition partition : facts.where(Partition::hasLeader)) {
+        for (PartitionFacts partition : facts.where(PartitionFacts::hasLeader)) {
             for (int broker : partition.outOfSync()) {
                 Replica replica = new Replica(partition, broker);
                 cause(replica)
@@ -50,7 +50,7 @@ record FollowerRules(Facts facts, Commands commands) {
     }
 
     private Optional<Cause> cause(Replica replica) {
-        Partition partition = replica.partition;
+        PartitionFacts partition = replica.partition;
         boolean moves = facts.adding(partition).contains(replica.broker);
         if (isExplained(partition, replica.broker)) {
             return moves ? Optional.of(new Cause(Reason.BLOCKED_MOVE, replica.broker)) : Optional.empty();
@@ -70,8 +70,8 @@ record FollowerRules(Facts facts, Commands commands) {
                         : new Cause(Reason.BEHIND, replica.broker));
     }
 
-    private boolean isExplained(Partition partition, int broker) {
-        return facts.isAway(broker) || new DiskRules(facts, commands).explains(broker, partition);
+    private boolean isExplained(PartitionFacts partition, int broker) {
+        return facts.isUnavailable(broker) || new DiskRules(facts, commands).explains(broker, partition);
     }
 
     private Stream<Throttle> throttles(Replica replica) {
@@ -80,11 +80,11 @@ record FollowerRules(Facts facts, Commands commands) {
                 throttle("follower", replica.partition, replica.broker));
     }
 
-    private Stream<Throttle> throttle(String side, Partition partition, int broker) {
+    private Stream<Throttle> throttle(String side, PartitionFacts partition, int broker) {
         String key = side + ".replication.throttled.rate";
         long rate = facts.broker(broker)
-                .map(Broker::settings)
-                .orElse(Settings.UNKNOWN)
+                .map(BrokerFacts::settings)
+                .orElse(ConfigFacts.UNKNOWN)
                 .number(key, Long.MAX_VALUE);
         if (rate == Long.MAX_VALUE) {
             return Stream.empty();
@@ -99,7 +99,7 @@ record FollowerRules(Facts facts, Commands commands) {
     }
 
     private Finding finding(Cause cause, List<Replica> replicas) {
-        String partitions = Words.partitions(
+        String partitions = FindingFormat.partitions(
                 replicas.stream().map(Replica::partition).distinct().toList());
         String moving = "A reassignment copies %s to broker %d".formatted(partitions, cause.broker);
         String behind = "Broker %d runs, but is out of sync for %s".formatted(cause.broker, partitions);
@@ -128,7 +128,7 @@ record FollowerRules(Facts facts, Commands commands) {
                                 .formatted(partitions, cause.broker, progress(replicas)),
                         "Check the disks of %s, and the address at which they reach broker %d:"
                                 .formatted(
-                                        Words.ids(
+                                        FindingFormat.ids(
                                                 "broker",
                                                 replicas.stream()
                                                         .map(Replica::broker)
@@ -149,7 +149,7 @@ record FollowerRules(Facts facts, Commands commands) {
         };
     }
 
-    private Finding throttled(String cause, String opening, List<Replica> replicas) {
+    private Finding throttled(String cause, String prefix, List<Replica> replicas) {
         List<Throttle> throttles = replicas.stream()
                 .flatMap(this::throttles)
                 .distinct()
@@ -162,20 +162,20 @@ record FollowerRules(Facts facts, Commands commands) {
                 "configs",
                 "--alter --broker ? --add-config ?",
                 one.broker,
-                one.key + "=" + Math.max(RAISED_RATE_MIN, 2 * Math.min(one.rate, Long.MAX_VALUE / 2)))));
-        long gap = gap(facts.after(), replicas);
+                one.key + "=" + Math.max(MIN_SUGGESTED_RATE, 2 * Math.min(one.rate, Long.MAX_VALUE / 2)))));
+        long lagBytes = lagBytes(facts.after(), replicas);
         return new Finding(
                 Severity.WARNING,
                 cause,
                 "%s. Copying is limited to %s/s by %s of broker %d.%s"
                         .formatted(
-                                opening,
-                                Words.bytes(lowest.rate),
+                                prefix,
+                                FindingFormat.bytes(lowest.rate),
                                 lowest.key,
                                 lowest.broker,
                                 isMeasured(replicas) && lowest.rate > 0
                                         ? " The missing %s take about %s at that rate."
-                                                .formatted(Words.bytes(gap), Words.time(gap * 1000 / lowest.rate))
+                                                .formatted(FindingFormat.bytes(lagBytes), FindingFormat.time(lagBytes * 1000 / lowest.rate))
                                         : ""),
                 next);
     }
@@ -184,20 +184,20 @@ record FollowerRules(Facts facts, Commands commands) {
         if (!isMeasured(replicas)) {
             return "";
         }
-        long gap = gap(facts.after(), replicas);
-        long gained = gap(facts.before(), replicas) - gap;
-        if (gap == 0) {
+        long lagBytes = lagBytes(facts.after(), replicas);
+        long gained = lagBytes(facts.before(), replicas) - lagBytes;
+        if (lagBytes == 0) {
             return " The records have arrived, but are not confirmed as flushed.";
         }
-        String window = Words.time(facts.windowMs());
+        String window = FindingFormat.time(facts.windowMs());
         return gained > 0
                 ? " The gap is %s; at the pace of the last %s it closes in %s."
                         .formatted(
-                                Words.bytes(gap), window, Words.time((long) ((double) gap / gained * facts.windowMs())))
+                                FindingFormat.bytes(lagBytes), window, FindingFormat.time((long) ((double) lagBytes / gained * facts.windowMs())))
                 : " The gap is %s, and %s in %s."
                         .formatted(
-                                Words.bytes(gap),
-                                gained == 0 ? "did not shrink" : "grew by " + Words.bytes(-gained),
+                                FindingFormat.bytes(lagBytes),
+                                gained == 0 ? "did not shrink" : "grew by " + FindingFormat.bytes(-gained),
                                 window);
     }
 
@@ -207,7 +207,7 @@ record FollowerRules(Facts facts, Commands commands) {
                 .allMatch(one -> measured.contains(one.broker) && measured.contains(one.partition.leader()));
     }
 
-    private static long gap(Sample sample, List<Replica> replicas) {
+    private static long lagBytes(ClusterSample sample, List<Replica> replicas) {
         return replicas.stream()
                 .mapToLong(one -> Math.max(
                         0,

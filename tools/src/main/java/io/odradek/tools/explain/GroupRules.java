@@ -1,7 +1,7 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Group;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.GroupFacts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,11 +14,11 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Why one group does not move. Pure.
  *
- * @param asked whether the question is about this group; otherwise only records that are overdue count
+ * @param targeted whether the question is about this group; otherwise only records that are overdue count
  */
-record GroupRules(Facts facts, Commands commands, Group before, Group now, boolean asked) {
+record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts before, GroupFacts now, boolean targeted) {
 
-    static List<Finding> ofAll(Facts facts, Commands commands, boolean asked) {
+    static List<Finding> ofAll(ClusterFacts facts, SuggestedCommands commands, boolean targeted) {
         return new TreeMap<>(facts.after().groups())
                 .values().stream()
                         .flatMap(now -> new GroupRules(
@@ -26,35 +26,35 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                                         commands,
                                         facts.before().groups().getOrDefault(now.id(), now),
                                         now,
-                                        asked)
+                                        targeted)
                                 .findings().stream())
                         .toList();
     }
 
     private List<Finding> findings() {
-        if (before.rebalancing() && now.rebalancing() && !handsOver()) {
+        if (before.rebalancing() && now.rebalancing() && !isReconciling()) {
             return List.of(rebalancing());
         }
         List<TopicPartition> known = now.committed().keySet().stream()
                 .filter(facts.after().ends()::containsKey)
-                .filter(one -> asked || now.owner(one).isPresent())
+                .filter(one -> targeted || now.owner(one).isPresent())
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                 .toList();
         List<Finding> findings = new ArrayList<>();
-        List<TopicPartition> outside = known.stream().filter(this::isOutside).toList();
+        List<TopicPartition> outside = known.stream().filter(this::isOutOfRange).toList();
         if (!outside.isEmpty()) {
             findings.add(outOfRange(outside));
         }
-        List<TopicPartition> standing =
-                known.stream().filter(one -> !isOutside(one) && stands(one)).toList();
+        List<TopicPartition> stalledPartitions =
+                known.stream().filter(one -> !isOutOfRange(one) && isStalled(one)).toList();
         List<TopicPartition> unowned =
-                standing.stream().filter(one -> now.owner(one).isEmpty()).toList();
-        List<TopicPartition> owned = standing.stream().filter(this::keepsOwner).toList();
-        List<TopicPartition> taken = standing.stream()
+                stalledPartitions.stream().filter(one -> now.owner(one).isEmpty()).toList();
+        List<TopicPartition> owned = stalledPartitions.stream().filter(this::keepsOwner).toList();
+        List<TopicPartition> reassigned = stalledPartitions.stream()
                 .filter(one -> now.owner(one).isPresent() && !keepsOwner(one))
                 .toList();
-        if (!taken.isEmpty()) {
-            findings.add(justTaken(taken));
+        if (!reassigned.isEmpty()) {
+            findings.add(newlyAssigned(reassigned));
         }
         if (!unowned.isEmpty() && !now.rebalancing()) {
             findings.add(unread(unowned));
@@ -62,13 +62,13 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
         if (!owned.isEmpty()) {
             findings.add(stalled(owned, known));
         }
-        List<TopicPartition> losing = known.stream()
+        List<TopicPartition> fallingBehind = known.stream()
                 .filter(one -> read(one) > 0 && isOverdue(one) && facts.written(one) > 1.5 * read(one))
                 .toList();
-        if (!losing.isEmpty()) {
-            findings.add(slow(losing));
+        if (!fallingBehind.isEmpty()) {
+            findings.add(slow(fallingBehind));
         }
-        if (asked) {
+        if (targeted) {
             findings.add(state(known));
         }
         return findings;
@@ -76,28 +76,28 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
 
     private boolean hasSameMembers() {
         return before.members().stream()
-                .map(Group.Member::id)
+                .map(GroupFacts.Member::id)
                 .toList()
-                .equals(now.members().stream().map(Group.Member::id).toList());
+                .equals(now.members().stream().map(GroupFacts.Member::id).toList());
     }
 
     /** A sound rebalance of KIP-848 takes two heartbeats, which is longer than the samples are apart. */
-    private boolean handsOver() {
+    private boolean isReconciling() {
         return hasSameMembers()
                 && !before.members().equals(now.members())
                 && Collections.disjoint(behind(before), behind(now));
     }
 
-    private static List<String> behind(Group group) {
+    private static List<String> behind(GroupFacts group) {
         return group.members().stream()
-                .filter(Group.Member::behind)
-                .map(Group.Member::id)
+                .filter(GroupFacts.Member::behind)
+                .map(GroupFacts.Member::id)
                 .toList();
     }
 
     private boolean keepsOwner(TopicPartition partition) {
-        Optional<String> owner = now.owner(partition).map(Group.Member::id);
-        return owner.isPresent() && owner.equals(before.owner(partition).map(Group.Member::id));
+        Optional<String> owner = now.owner(partition).map(GroupFacts.Member::id);
+        return owner.isPresent() && owner.equals(before.owner(partition).map(GroupFacts.Member::id));
     }
 
     private long offset(TopicPartition partition) {
@@ -112,17 +112,17 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
         return facts.logs().isOverdue(partition, offset(partition));
     }
 
-    private boolean isOutside(TopicPartition partition) {
+    private boolean isOutOfRange(TopicPartition partition) {
         return offset(partition) < facts.logs().starts().getOrDefault(partition, 0L)
                 || offset(partition) > facts.after().ends().getOrDefault(partition, Long.MAX_VALUE);
     }
 
     /** Records were there to read all the time, in front of any open transaction, and none was committed. */
-    private boolean stands(TopicPartition partition) {
+    private boolean isStalled(TopicPartition partition) {
         return before.committed().containsKey(partition)
                 && read(partition) == 0
                 && offset(partition) < facts.before().stable().getOrDefault(partition, 0L)
-                && (asked || isOverdue(partition));
+                && (targeted || isOverdue(partition));
     }
 
     private String lag(List<TopicPartition> partitions) {
@@ -130,7 +130,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     }
 
     private static String records(List<TopicPartition> partitions, ToLongFunction<TopicPartition> each) {
-        return Words.count(
+        return FindingFormat.count(
                 partitions.stream()
                         .mapToLong(one -> Math.max(0, each.applyAsLong(one)))
                         .sum(),
@@ -138,7 +138,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     }
 
     private String window() {
-        return Words.time(facts.windowMs());
+        return FindingFormat.time(facts.windowMs());
     }
 
     private String describe() {
@@ -146,16 +146,16 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     }
 
     private Finding rebalancing() {
-        List<Group.Member> holding =
-                now.members().stream().filter(Group.Member::behind).toList();
+        List<GroupFacts.Member> blocking =
+                now.members().stream().filter(GroupFacts.Member::behind).toList();
 
-        String opening = "Group %s was rebalancing in both samples, %s apart.".formatted(now.id(), window());
+        String prefix = "Group %s was rebalancing in both samples, %s apart.".formatted(now.id(), window());
         String members = commands.of("consumer-groups", "--describe --members --verbose --group ?", now.id());
         if (!hasSameMembers()) {
             return Finding.warning(
                     "members-changing",
                     "%s Members come and go: it had %d, and now has %s."
-                            .formatted(opening, before.members().size(), Words.some(now.members())),
+                            .formatted(prefix, before.members().size(), FindingFormat.abbreviated(now.members())),
                     "Unless a deployment is under way, look for consumers that crash or exceed max.poll.interval.ms.",
                     members);
         }
@@ -163,21 +163,21 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 "rebalance-stuck",
                 "%s It probably waits for a member that does not call poll(), until its max.poll.interval.ms ends, or for one that died, until its session ends. %s"
                         .formatted(
-                                opening,
-                                holding.isEmpty()
-                                        ? "Its members: " + Words.some(now.members()) + "."
-                                        : "The new assignment has not been taken up by " + Words.some(holding) + "."),
+                                prefix,
+                                blocking.isEmpty()
+                                        ? "Its members: " + FindingFormat.abbreviated(now.members()) + "."
+                                        : "The new assignment has not been taken up by " + FindingFormat.abbreviated(blocking) + "."),
                 "Find the member that is busy or blocked (a thread dump shows it), and restart it.",
                 members);
     }
 
-    private Finding justTaken(List<TopicPartition> partitions) {
+    private Finding newlyAssigned(List<TopicPartition> partitions) {
         return Finding.warning(
                 "members-changing",
                 "Group %s committed nothing on %s for %s, with a lag of %s, but the reader there is new and may not have had the time."
-                        .formatted(now.id(), Words.partitions(partitions), window(), lag(partitions)),
+                        .formatted(now.id(), FindingFormat.partitions(partitions), window(), lag(partitions)),
                 "Ask again. If the reader is new each time, its log tells why it ends; the record it stands at may be the reason:",
-                show(partitions.getFirst()));
+                consumeCommand(partitions.getFirst()));
     }
 
     private Finding outOfRange(List<TopicPartition> partitions) {
@@ -188,12 +188,12 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 "Group %s stands outside the log of %s. It committed offset %d of %s, %s. Its consumers jump by auto.offset.reset, or fail if that is none."
                         .formatted(
                                 now.id(),
-                                Words.partitions(partitions),
+                                FindingFormat.partitions(partitions),
                                 offset(first),
                                 first,
                                 offset(first) < start
                                         ? "which now starts at %d: %s went unread"
-                                                .formatted(start, Words.count(start - offset(first), "record"))
+                                                .formatted(start, FindingFormat.count(start - offset(first), "record"))
                                         : "which ends at "
                                                 + facts.after().ends().get(first)),
                 "To go on from the oldest record, stop the consumers and run:",
@@ -205,14 +205,14 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     }
 
     private Finding unread(List<TopicPartition> partitions) {
-        String waiting = "a lag of %s on %s".formatted(lag(partitions), Words.partitions(partitions));
+        String waiting = "a lag of %s on %s".formatted(lag(partitions), FindingFormat.partitions(partitions));
         return now.members().isEmpty()
                 ? Finding.problem(
                         "group-empty",
                         "Group %s has no members, and %s that nobody worked on for %s."
                                 .formatted(now.id(), waiting, window()),
                         "Start its consumers. If they end by themselves, their log tells why; the record they stand at may be the reason:",
-                        show(partitions.getFirst()))
+                        consumeCommand(partitions.getFirst()))
                 : Finding.warning(
                         "partitions-unassigned",
                         "Group %s has %s, assigned to none of its members: they probably no longer subscribe to that topic."
@@ -228,26 +228,26 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
             return Finding.warning(
                     "no-recent-commit",
                     "Group %s committed nothing on %s for %s, with a lag of %s. That may be harmless: the records are less than a minute old and it may commit rarely, or only a transaction marker is left."
-                            .formatted(now.id(), Words.partitions(partitions), window(), lag(partitions)),
+                            .formatted(now.id(), FindingFormat.partitions(partitions), window(), lag(partitions)),
                     "Watch it for longer than its commit interval:",
                     commands.explain("--group ? --sample-ms 60000", now.id()));
         }
         TopicPartition first = overdue.getFirst();
-        String owners = Words.some(overdue.stream()
+        String owners = FindingFormat.abbreviated(overdue.stream()
                 .flatMap(one -> now.owner(one).stream())
                 .distinct()
                 .toList());
-        String opening =
+        String prefix =
                 "Group %s committed nothing on %s for %s, with a lag of %s, the oldest from more than a minute ago."
-                        .formatted(now.id(), Words.partitions(overdue), window(), lag(overdue));
-        boolean ownerMoves = known.stream()
+                        .formatted(now.id(), FindingFormat.partitions(overdue), window(), lag(overdue));
+        boolean ownerProgresses = known.stream()
                 .anyMatch(one -> read(one) > 0
                         && now.owner(first).orElseThrow().assigned().contains(one));
-        if (overdue.size() > 1 && !ownerMoves) {
+        if (overdue.size() > 1 && !ownerProgresses) {
             return Finding.problem(
                     "consumer-stalled",
                     "%s The reader (%s) is still a member, and probably blocked, paused or failing before it commits."
-                            .formatted(opening, owners),
+                            .formatted(prefix, owners),
                     "Read that consumer's log, and take a thread dump of it.",
                     describe());
         }
@@ -255,13 +255,13 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 "poison-message",
                 "%s The reader (%s) is still a member%s. Probably it fails on the record at offset %d of %s, or one soon after it, again and again."
                         .formatted(
-                                opening,
+                                prefix,
                                 owners,
-                                ownerMoves ? " and advances on other partitions" : "",
+                                ownerProgresses ? " and advances on other partitions" : "",
                                 offset(first),
                                 first),
                 "Read that consumer's log, and look at the record:",
-                show(first),
+                consumeCommand(first),
                 "To SKIP it, stop the group's consumers and run:",
                 commands.of(
                         "consumer-groups",
@@ -271,7 +271,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                         offset(first) + 1));
     }
 
-    private String show(TopicPartition partition) {
+    private String consumeCommand(TopicPartition partition) {
         return commands.of(
                 "console-consumer",
                 "--topic ? --partition ? --offset ? --max-messages 1 --timeout-ms 10000",
@@ -288,7 +288,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 "Group %s falls behind on %s: in %s it committed %s, and producers wrote %s. Its lag there is %s."
                         .formatted(
                                 now.id(),
-                                Words.partitions(partitions),
+                                FindingFormat.partitions(partitions),
                                 window(),
                                 records(partitions, this::read),
                                 records(partitions, facts::written),
@@ -300,17 +300,17 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
     }
 
     private Finding state(List<TopicPartition> known) {
-        String opening = "Group %s has %s%s"
+        String prefix = "Group %s has %s%s"
                 .formatted(
                         now.id(),
-                        Words.count(now.members().size(), "member"),
+                        FindingFormat.count(now.members().size(), "member"),
                         now.rebalancing() ? " and is rebalancing" : "");
         if (!now.members().isEmpty()
                 && !now.rebalancing()
                 && now.members().stream().allMatch(member -> member.assigned().isEmpty())) {
             return Finding.problem(
                     "nothing-assigned",
-                    opening
+                    prefix
                             + ", but no partition is assigned. Probably the subscription names a topic that does not exist, or that the consumers may not describe.",
                     "Compare the subscription with the topics:",
                     commands.of("topics", "--list"));
@@ -318,7 +318,7 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
         if (now.committed().isEmpty()) {
             return Finding.warning(
                     "never-committed",
-                    opening
+                    prefix
                             + ", but no committed offset, so its progress cannot be seen. It keeps its offsets elsewhere, has had nothing to read, or fails before its first commit.",
                     "Check the consumers' log, enable.auto.commit and auto.offset.reset.",
                     describe());
@@ -327,8 +327,8 @@ record GroupRules(Facts facts, Commands commands, Group before, Group now, boole
                 "group-state",
                 "%s. On the %s that could be checked it committed %s in %s, and has a lag of %s."
                         .formatted(
-                                opening,
-                                Words.count(known.size(), "partition"),
+                                prefix,
+                                FindingFormat.count(known.size(), "partition"),
                                 records(known, this::read),
                                 window(),
                                 lag(known)));

@@ -1,35 +1,35 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Quorum;
-import io.odradek.tools.partitions.Stopping;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.partitions.StopSafety;
 import java.util.List;
 
 /** Whether the controllers have a majority, and how much of one. Pure. */
-record QuorumRules(Facts facts, Commands commands) {
+record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
 
     List<Finding> findings() {
         return switch (facts.quorum()) {
-            case Quorum.Unknown _ -> List.of();
-            case Quorum.Silent _ -> List.of(lost());
-            case Quorum.Led led -> away(led).isEmpty() ? List.of() : List.of(weakened(led));
+            case QuorumFacts.Unknown _ -> List.of();
+            case QuorumFacts.Unresponsive _ -> List.of(lost());
+            case QuorumFacts.Available available -> lagging(available).isEmpty() ? List.of() : List.of(degraded(available));
         };
     }
 
     /** With a long election timeout voters are asked seldom, and a short silence is no reason for a warning. */
-    private List<Integer> away(Quorum.Led quorum) {
+    private List<Integer> lagging(QuorumFacts.Available quorum) {
         return behind(
                 quorum,
                 Math.max(
-                        Stopping.VOTER_BEHIND_MS_MAX,
+                        StopSafety.VOTER_BEHIND_MS_MAX,
                         facts.brokerSettings().number("controller.quorum.election.timeout.ms", 0)));
     }
 
-    static List<Integer> behind(Quorum.Led quorum, long limitMs) {
+    static List<Integer> behind(QuorumFacts.Available quorum, long limitMs) {
 
         return quorum.voters().stream()
                 .filter(voter -> voter.id() != quorum.leader() && voter.behindMs() > limitMs)
-                .map(Quorum.Voter::id)
+                .map(QuorumFacts.Voter::id)
                 .toList();
     }
 
@@ -44,14 +44,14 @@ record QuorumRules(Facts facts, Commands commands) {
                 commands.of("metadata-quorum", "describe --status"));
     }
 
-    private Finding weakened(Quorum.Led quorum) {
-        List<Integer> away = away(quorum);
-        int left = quorum.voters().size() - away.size();
+    private Finding degraded(QuorumFacts.Available quorum) {
+        List<Integer> lagging = lagging(quorum);
+        int left = quorum.voters().size() - lagging.size();
         return Finding.warning(
                 "quorum-short",
                 "The quorum is short of %s, down or behind the active controller %d. %d of %d voters are left and %d are needed: %s."
                         .formatted(
-                                Words.ids("controller", away),
+                                FindingFormat.ids("controller", lagging),
                                 quorum.leader(),
                                 left,
                                 quorum.voters().size(),
@@ -59,7 +59,7 @@ record QuorumRules(Facts facts, Commands commands) {
                                 left > quorum.majority()
                                         ? (left - quorum.majority()) + " more may fail"
                                         : "one more failure stops all elections and metadata changes"),
-                "Bring back %s before you stop any other. Then:".formatted(Words.ids("controller", away)),
+                "Bring back %s before you stop any other. Then:".formatted(FindingFormat.ids("controller", lagging)),
                 commands.of("metadata-quorum", "describe --replication"));
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.cluster.NodeSecurity;
-import io.odradek.tools.explain.facts.Broker;
+import io.odradek.tools.explain.facts.BrokerFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  *
  * @param legacy whether the cluster is known to be at {@code security.version} 0
  */
-record SecurityRules(List<Broker> brokers, boolean legacy, Commands commands) {
+record SecurityRules(List<BrokerFacts> brokers, boolean legacy, SuggestedCommands commands) {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         String raise = commands.of("features", "upgrade --feature ?", NodeSecurity.FEATURE + "=1");
@@ -61,8 +61,8 @@ record SecurityRules(List<Broker> brokers, boolean legacy, Commands commands) {
     private Optional<String> where(Predicate<NodeSecurity> test) {
         List<Integer> ids = brokers.stream()
                 .filter(broker -> test.test(new NodeSecurity(broker.settings().values())))
-                .map(Broker::id)
+                .map(BrokerFacts::id)
                 .toList();
-        return ids.isEmpty() ? Optional.empty() : Optional.of(Words.ids("broker", ids));
+        return ids.isEmpty() ? Optional.empty() : Optional.of(FindingFormat.ids("broker", ids));
     }
 }

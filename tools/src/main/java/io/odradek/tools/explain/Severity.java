@@ -11,7 +11,7 @@ public enum Severity {
     /** Something is broken, or would be by what was asked about. */
     PROBLEM;
 
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

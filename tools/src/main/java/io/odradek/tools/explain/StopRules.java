@@ -1,11 +1,11 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Broker;
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Partition;
-import io.odradek.tools.explain.facts.Quorum;
-import io.odradek.tools.partitions.Stopping;
-import io.odradek.tools.partitions.Stopping.Verdict;
+import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.partitions.StopSafety;
+import io.odradek.tools.partitions.StopSafety.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * What happens if some nodes stop now. What never had redundancy is a warning, for no waiting would make it safe. What is
  * not known is not safe. Pure.
  */
-record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
+record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> nodes) {
 
-    private enum Fate {
+    private enum Impact {
         UNHARMED,
         OFFLINE,
         READ_ONLY,
@@ -30,31 +30,31 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
     }
 
     List<Finding> findings() {
-        if (!(facts.quorum() instanceof Quorum.Led quorum)) {
+        if (!(facts.quorum() instanceof QuorumFacts.Available quorum)) {
             return Stream.concat(Stream.of(unknown()), new QuorumRules(facts, commands).findings().stream())
                     .toList();
         }
         Set<Integer> known = new TreeSet<>();
         facts.brokers().forEach(broker -> known.add(broker.id()));
         quorum.voters().forEach(voter -> known.add(voter.id()));
-        List<Integer> strangers =
+        List<Integer> unknownNodes =
                 nodes.stream().filter(id -> !known.contains(id)).toList();
-        if (!strangers.isEmpty()) {
+        if (!unknownNodes.isEmpty()) {
             return List.of(Finding.problem(
                     "unknown-node",
                     "The brokers and voters are %s; that does not include %s."
-                            .formatted(Words.all(known), Words.ids("node", strangers)),
+                            .formatted(FindingFormat.all(known), FindingFormat.ids("node", unknownNodes)),
                     "Give the node.id from the node's server.properties."));
         }
         List<Finding> findings = new ArrayList<>();
         majority(quorum).ifPresent(findings::add);
         facts.partitions().stream()
-                .collect(Collectors.groupingBy(this::fate, TreeMap::new, Collectors.toList()))
-                .forEach((fate, partitions) -> finding(fate, partitions).ifPresent(findings::add));
-        List<Broker> silent = facts.brokers().stream()
-                .filter(broker -> !broker.fenced() && !broker.answers() && !nodes.contains(broker.id()))
+                .collect(Collectors.groupingBy(this::impact, TreeMap::new, Collectors.toList()))
+                .forEach((impact, partitions) -> finding(impact, partitions).ifPresent(findings::add));
+        List<BrokerFacts> unresponsive = facts.brokers().stream()
+                .filter(broker -> !broker.fenced() && !broker.responds() && !nodes.contains(broker.id()))
                 .toList();
-        if (!facts.gaps().isEmpty() || !silent.isEmpty()) {
+        if (!facts.gaps().isEmpty() || !unresponsive.isEmpty()) {
             findings.add(unknown());
         }
         if (findings.stream().noneMatch(finding -> finding.severity() == Severity.PROBLEM)) {
@@ -63,33 +63,33 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
         return findings;
     }
 
-    private List<Integer> inSync(Partition partition) {
+    private List<Integer> inSync(PartitionFacts partition) {
         // One that stops counts although it was away when brokers were listed: the ISR was read later.
         return partition.isr().stream()
-                .filter(id -> nodes.contains(id) || !facts.isAway(id))
+                .filter(id -> nodes.contains(id) || !facts.isUnavailable(id))
                 .toList();
     }
 
-    private long left(Partition partition) {
-        return new Stopping(nodes).left(inSync(partition));
+    private long remainingInSync(PartitionFacts partition) {
+        return new StopSafety(nodes).survivors(inSync(partition));
     }
 
-    private Fate fate(Partition partition) {
-        return switch (new Stopping(nodes)
+    private Impact impact(PartitionFacts partition) {
+        return switch (new StopSafety(nodes)
                 .ofPartition(partition.replicas(), inSync(partition), facts.minIsr(partition))) {
-            case SAFE -> Fate.UNHARMED;
-            case NO_REDUNDANCY -> left(partition) == 0 ? Fate.ONLY_REPLICA : Fate.ALL_NEEDED;
-            case UNSAFE -> left(partition) == 0 ? Fate.OFFLINE : Fate.READ_ONLY;
+            case SAFE -> Impact.UNHARMED;
+            case NO_REDUNDANCY -> remainingInSync(partition) == 0 ? Impact.ONLY_REPLICA : Impact.ALL_NEEDED;
+            case UNSAFE -> remainingInSync(partition) == 0 ? Impact.OFFLINE : Impact.READ_ONLY;
         };
     }
 
-    private Optional<Finding> finding(Fate fate, List<Partition> partitions) {
-        String names = Words.partitions(partitions);
-        Partition first = partitions.getFirst();
+    private Optional<Finding> finding(Impact impact, List<PartitionFacts> partitions) {
+        String names = FindingFormat.partitions(partitions);
+        PartitionFacts first = partitions.getFirst();
         String wait = remedy(partitions.stream()
                 .flatMap(
                         one -> one.replicas().stream().filter(id -> !inSync(one).contains(id))));
-        return switch (fate) {
+        return switch (impact) {
             case UNHARMED -> Optional.empty();
             case OFFLINE ->
                 Optional.of(Finding.problem(
@@ -106,7 +106,7 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
                 Optional.of(Finding.problem(
                         "would-block-writes",
                         "Not safe: %s would fall below min.insync.replicas, so writes with acks=all would fail. %s needs %d in sync and would have %d."
-                                .formatted(names, first, facts.minIsr(first), left(first)),
+                                .formatted(names, first, facts.minIsr(first), remainingInSync(first)),
                         wait,
                         commands.explain("")));
             case ONLY_REPLICA ->
@@ -121,11 +121,11 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
                         "min.insync.replicas asks for every replica of %s, so writes with acks=all fail until all are back."
                                 .formatted(names),
                         "Accept the pause, add replicas first, or see what a lower value would mean:",
-                        commands.explain("--topic ? --set ?", first.topic(), "min.insync.replicas=" + left(first))));
+                        commands.explain("--topic ? --set ?", first.topic(), "min.insync.replicas=" + remainingInSync(first))));
         };
     }
 
-    private boolean electsUncleanly(Partition partition) {
+    private boolean electsUncleanly(PartitionFacts partition) {
         return facts.settings(partition).text("unclean.leader.election.enable").equalsIgnoreCase("true");
     }
 
@@ -134,25 +134,25 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
                 missing.distinct().filter(id -> !nodes.contains(id)).toList();
         return others.isEmpty()
                 ? "Stop fewer nodes at a time, and check the cluster in between:"
-                : "First bring %s back in sync. This tells what is in the way:".formatted(Words.ids("node", others));
+                : "First bring %s back in sync. This tells what is in the way:".formatted(FindingFormat.ids("node", others));
     }
 
-    private Optional<Finding> majority(Quorum.Led quorum) {
-        List<Integer> away = QuorumRules.behind(quorum, Stopping.VOTER_BEHIND_MS_MAX);
+    private Optional<Finding> majority(QuorumFacts.Available quorum) {
+        List<Integer> lagging = QuorumRules.behind(quorum, StopSafety.VOTER_BEHIND_MS_MAX);
         List<Integer> present = quorum.voters().stream()
-                .map(Quorum.Voter::id)
-                .filter(id -> !away.contains(id))
+                .map(QuorumFacts.Voter::id)
+                .filter(id -> !lagging.contains(id))
                 .toList();
-        var stopping = new Stopping(nodes);
-        Verdict verdict = stopping.ofQuorum(quorum.voters().size(), present);
+        var safety = new StopSafety(nodes);
+        Verdict verdict = safety.ofQuorum(quorum.voters().size(), present);
         if (verdict == Verdict.SAFE) {
             return Optional.empty();
         }
         String effect =
                 "quorum would have %d of %s and needs %d, so no leader could be elected and no metadata changed."
                         .formatted(
-                                stopping.left(present),
-                                Words.count(quorum.voters().size(), "voter"),
+                                safety.survivors(present),
+                                FindingFormat.count(quorum.voters().size(), "voter"),
                                 quorum.majority());
         return Optional.of(
                 verdict == Verdict.NO_REDUNDANCY
@@ -163,7 +163,7 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
                         : Finding.problem(
                                 "would-lose-quorum",
                                 "Not safe: the " + effect,
-                                remedy(away.stream()),
+                                remedy(lagging.stream()),
                                 commands.explain("")));
     }
 
@@ -175,23 +175,23 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
                 commands.explain(""));
     }
 
-    private Finding safe(Quorum.Led quorum, boolean wholly) {
-        List<Partition> served =
-                facts.where(one -> left(one) > 0 && left(one) < one.isr().size());
+    private Finding safe(QuorumFacts.Available quorum, boolean fullySafe) {
+        List<PartitionFacts> served =
+                facts.where(one -> remainingInSync(one) > 0 && remainingInSync(one) < one.isr().size());
         return Finding.ok(
                 "safe-to-stop",
                 "%s to stop %s now. %s would get a new leader, and %s would go on with fewer in-sync replicas, %d of them with none to spare.%s"
                         .formatted(
-                                wholly ? "It is safe" : "Apart from what never had redundancy, it is safe",
-                                Words.ids("node", nodes),
-                                Words.count(
+                                fullySafe ? "It is safe" : "Apart from what never had redundancy, it is safe",
+                                FindingFormat.ids("node", nodes),
+                                FindingFormat.count(
                                         served.stream()
                                                 .filter(one -> nodes.contains(one.leader()))
                                                 .count(),
                                         "partition"),
-                                Words.count(served.size(), "partition"),
+                                FindingFormat.count(served.size(), "partition"),
                                 served.stream()
-                                        .filter(one -> left(one) <= facts.minIsr(one))
+                                        .filter(one -> remainingInSync(one) <= facts.minIsr(one))
                                         .count(),
                                 nodes.contains(quorum.leader())
                                                 && quorum.voters().size() > 2
@@ -201,7 +201,7 @@ record StopRules(Facts facts, Commands commands, Set<Integer> nodes) {
                                 Stream.of("On the node's own machine:"),
                                 nodes.stream()
                                         .sorted()
-                                        .map(id -> Commands.quote(commands.folder() + "/kafka-server-stop.sh")
+                                        .map(id -> SuggestedCommands.quote(commands.scriptDir() + "/kafka-server-stop.sh")
                                                 + " --node-id=" + id))
                         .toArray(String[]::new));
     }

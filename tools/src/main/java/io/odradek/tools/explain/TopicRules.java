@@ -1,20 +1,20 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Partition;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
 /** How the partitions of one topic stand, and whether one of them takes all the load. Pure. */
-record TopicRules(Facts facts) {
+record TopicRules(ClusterFacts facts) {
     /** Producers without keys stay with a partition for a batch, so a few batches prove nothing. */
-    private static final long HOT_BYTES_MIN = 256L << 10;
+    private static final long MIN_HOT_BYTES = 256L << 10;
 
     List<Finding> findings() {
-        List<Partition> all = facts.partitions();
+        List<PartitionFacts> all = facts.partitions();
         long written = all.stream().mapToLong(one -> facts.written(one.id())).sum();
-        Partition busiest = Collections.max(all, Comparator.comparingLong(one -> facts.written(one.id())));
+        PartitionFacts busiest = Collections.max(all, Comparator.comparingLong(one -> facts.written(one.id())));
         String state = all.size() == 1
                 ? "%s has %s, replicas %s and the ISR %s."
                         .formatted(
@@ -25,18 +25,18 @@ record TopicRules(Facts facts) {
                 : "Partitions: %d; with a leader: %d; with all replicas in sync: %d."
                         .formatted(
                                 all.size(),
-                                facts.where(Partition::hasLeader).size(),
+                                facts.where(PartitionFacts::hasLeader).size(),
                                 facts.where(one -> one.outOfSync().isEmpty()).size());
         if (facts.after().ends().size() < all.size()) {
             return List.of(Finding.ok("topic-state", state));
         }
-        String window = Words.time(facts.windowMs());
+        String window = FindingFormat.time(facts.windowMs());
         Finding summary = Finding.ok(
-                "topic-state", "%s Written in %s: %s.".formatted(state, window, Words.count(written, "record")));
+                "topic-state", "%s Written in %s: %s.".formatted(state, window, FindingFormat.count(written, "record")));
         long grown = facts.after().size(busiest.leader(), busiest.id())
                 - facts.before().size(busiest.leader(), busiest.id());
         long percent = facts.written(busiest.id()) * 100 / Math.max(1, written);
-        if (all.size() < 3 || grown < HOT_BYTES_MIN || percent < 80) {
+        if (all.size() < 3 || grown < MIN_HOT_BYTES || percent < 80) {
             return List.of(summary);
         }
         return List.of(

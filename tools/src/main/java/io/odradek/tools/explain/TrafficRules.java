@@ -1,8 +1,8 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.Facts;
-import io.odradek.tools.explain.facts.Partition;
-import io.odradek.tools.explain.facts.Series;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.MetricSeries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** What the brokers' metrics tell: quotas that bite, writes that are slow or refused. They count by broker, not by topic. Pure. */
-record TrafficRules(Facts facts, Commands commands) {
+record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
     private static final long SLOW_MS = 500;
 
     /** The errors that are a producer's doing; the others have findings of their own. */
@@ -30,7 +30,7 @@ record TrafficRules(Facts facts, Commands commands) {
         List<Finding> findings = new ArrayList<>();
         for (int broker : leaders()) {
             slow(broker).ifPresent(findings::add);
-            rises(broker, Series.Kind.ERRORS).forEach((series, rise) -> {
+            increases(broker, MetricSeries.Kind.ERRORS).forEach((series, increase) -> {
                 String remedy = REMEDIES.get(series.label("error"));
                 if (remedy != null && series.label("request").equals("Produce")) {
                     findings.add(Finding.warning(
@@ -38,9 +38,9 @@ record TrafficRules(Facts facts, Commands commands) {
                             "Broker %d refused %s with %s in %s, counted over all its topics."
                                     .formatted(
                                             broker,
-                                            Words.count(Math.round(rise), "write"),
+                                            FindingFormat.count(Math.round(increase), "write"),
                                             series.label("error"),
-                                            Words.time(facts.windowMs())),
+                                            FindingFormat.time(facts.windowMs())),
                             remedy));
                 }
             });
@@ -48,27 +48,27 @@ record TrafficRules(Facts facts, Commands commands) {
         return findings;
     }
 
-    List<Finding> quotas(Predicate<Series> concerned) {
-        Map<Series, Double> throttled = new HashMap<>();
+    List<Finding> quotas(Predicate<MetricSeries> filter) {
+        Map<MetricSeries, Double> throttled = new HashMap<>();
         leaders()
-                .forEach(broker -> rises(broker, Series.Kind.THROTTLE_SECONDS)
-                        .forEach((series, rise) -> throttled.merge(series, rise, Double::sum)));
+                .forEach(broker -> increases(broker, MetricSeries.Kind.THROTTLE_SECONDS)
+                        .forEach((series, increase) -> throttled.merge(series, increase, Double::sum)));
         return throttled.entrySet().stream()
-                .filter(one -> concerned.test(one.getKey()))
-                .sorted(Map.Entry.<Series, Double>comparingByValue().reversed())
+                .filter(one -> filter.test(one.getKey()))
+                .sorted(Map.Entry.<MetricSeries, Double>comparingByValue().reversed())
                 .map(one -> quota(one.getKey(), one.getValue()))
                 .toList();
     }
 
-    private Finding quota(Series series, double seconds) {
-        List<String> who = new ArrayList<>();
+    private Finding quota(MetricSeries series, double seconds) {
+        List<String> entities = new ArrayList<>();
         List<String> types = new ArrayList<>();
         if (!series.label("user").isEmpty()) {
-            who.add("user " + series.label("user"));
+            entities.add("user " + series.label("user"));
             types.add("--entity-type users");
         }
-        if (!series.label("client_id").isEmpty() || who.isEmpty()) {
-            who.add("client id '" + series.label("client_id") + "'");
+        if (!series.label("client_id").isEmpty() || entities.isEmpty()) {
+            entities.add("client id '" + series.label("client_id") + "'");
             types.add("--entity-type clients");
         }
         return Finding.warning(
@@ -76,16 +76,16 @@ record TrafficRules(Facts facts, Commands commands) {
                 "The quota %s of %s is reached: within %s brokers imposed %s of waiting."
                         .formatted(
                                 series.label("quota"),
-                                String.join(" with ", who),
-                                Words.time(facts.windowMs()),
-                                Words.time(Math.round(seconds * 1000))),
+                                String.join(" with ", entities),
+                                FindingFormat.time(facts.windowMs()),
+                                FindingFormat.time(Math.round(seconds * 1000))),
                 "If the limit is not meant, raise it with --alter --add-config. This shows it:",
                 commands.of("configs", "--describe " + String.join(" ", types)));
     }
 
     /** Metrics are optional, so their absence is a note. */
     List<Finding> unmeasured(boolean onlyConfigured) {
-        List<Integer> blind = leaders().stream()
+        List<Integer> unmeasuredBrokers = leaders().stream()
                 .filter(id -> !facts.after().metrics().containsKey(id))
                 .filter(id -> !onlyConfigured
                         || !facts.broker(id)
@@ -94,19 +94,19 @@ record TrafficRules(Facts facts, Commands commands) {
                                 .text("metrics.listener")
                                 .isEmpty())
                 .toList();
-        return blind.isEmpty()
+        return unmeasuredBrokers.isEmpty()
                 ? List.of()
                 : List.of(Finding.ok(
                         "no-metrics",
                         "Request times, refused writes and quotas were not checked on %s: no metrics could be read from here."
-                                .formatted(Words.ids("broker", blind)),
+                                .formatted(FindingFormat.ids("broker", unmeasuredBrokers)),
                         "Set metrics.listener in server.properties to an address that this machine reaches."));
     }
 
     private Optional<Finding> slow(int broker) {
-        double requests = ofProduce(broker, Series.Kind.REQUESTS);
-        long localMs = Math.round(ofProduce(broker, Series.Kind.LOCAL_SECONDS) * 1000 / Math.max(1, requests));
-        long remoteMs = Math.round(ofProduce(broker, Series.Kind.REMOTE_SECONDS) * 1000 / Math.max(1, requests));
+        double requests = ofProduce(broker, MetricSeries.Kind.REQUESTS);
+        long localMs = Math.round(ofProduce(broker, MetricSeries.Kind.LOCAL_SECONDS) * 1000 / Math.max(1, requests));
+        long remoteMs = Math.round(ofProduce(broker, MetricSeries.Kind.REMOTE_SECONDS) * 1000 / Math.max(1, requests));
         if (requests == 0 || localMs + remoteMs < SLOW_MS) {
             return Optional.empty();
         }
@@ -118,41 +118,41 @@ record TrafficRules(Facts facts, Commands commands) {
                 "Broker %d took %s on average for %s, over all its topics: %s working, and %s waiting for disks and in-sync followers."
                         .formatted(
                                 broker,
-                                Words.time(localMs + remoteMs),
-                                Words.count(Math.round(requests), "produce request"),
-                                Words.time(localMs),
-                                Words.time(remoteMs)),
+                                FindingFormat.time(localMs + remoteMs),
+                                FindingFormat.count(Math.round(requests), "produce request"),
+                                FindingFormat.time(localMs),
+                                FindingFormat.time(remoteMs)),
                 remoteMs > localMs
                         ? "Check disk latency (iostat -x 1) and the network on %s: the slowest in-sync replica sets the pace."
-                                .formatted(Words.ids("broker", involved))
+                                .formatted(FindingFormat.ids("broker", involved))
                         : "Check processor load and garbage collection on broker %d.".formatted(broker)));
     }
 
     private List<Integer> leaders() {
         return facts.partitions().stream()
-                .map(Partition::leader)
+                .map(PartitionFacts::leader)
                 .distinct()
-                .filter(facts::answers)
+                .filter(facts::responds)
                 .sorted()
                 .toList();
     }
 
-    private double ofProduce(int broker, Series.Kind kind) {
-        return rises(broker, kind).entrySet().stream()
+    private double ofProduce(int broker, MetricSeries.Kind kind) {
+        return increases(broker, kind).entrySet().stream()
                 .filter(one -> one.getKey().label("request").equals("Produce"))
                 .mapToDouble(Map.Entry::getValue)
                 .sum();
     }
 
-    private Map<Series, Double> rises(int broker, Series.Kind kind) {
-        Map<Series, Double> before = facts.before().metrics().getOrDefault(broker, Map.of());
-        Map<Series, Double> rises = new HashMap<>();
+    private Map<MetricSeries, Double> increases(int broker, MetricSeries.Kind kind) {
+        Map<MetricSeries, Double> before = facts.before().metrics().getOrDefault(broker, Map.of());
+        Map<MetricSeries, Double> increases = new HashMap<>();
         facts.after().metrics().getOrDefault(broker, Map.of()).forEach((series, value) -> {
-            double rise = value - before.getOrDefault(series, 0.0);
-            if (series.kind() == kind && rise > 0) {
-                rises.put(series, rise);
+            double increase = value - before.getOrDefault(series, 0.0);
+            if (series.kind() == kind && increase > 0) {
+                increases.put(series, increase);
             }
         });
-        return rises;
+        return increases;
     }
 }

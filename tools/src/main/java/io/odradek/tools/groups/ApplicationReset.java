@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,21 +43,21 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
                     .map(MemberDescription::consumerId)
                     .sorted()
                     .collect(Collectors.joining(", "));
-            throw new Failure(
+            throw new CommandException(
                     "Consumer group '%s' is still active and has following members: [%s]. Make sure to stop all running application instances before running the reset tool. You can use option '--force' to remove active members from the group."
                             .formatted(group, members));
         }
         out.println("Force deleting all active members in the group: " + group);
         if (!dryRun) {
             client.admin()
-                    .removeMembersFromConsumerGroup(group, client.timed(new RemoveMembersFromConsumerGroupOptions()))
+                    .removeMembersFromConsumerGroup(group, client.withTimeout(new RemoveMembersFromConsumerGroupOptions()))
                     .all()
                     .get();
         }
     }
 
     /** Whether every topic was there; those that are not are passed over. */
-    boolean moveOffsets(List<String> inputs, List<String> intermediates, ResetStrategy strategy)
+    boolean resetOffsets(List<String> inputs, List<String> intermediates, ResetStrategy strategy)
             throws ExecutionException, InterruptedException {
         if (inputs.isEmpty() && intermediates.isEmpty()) {
             out.println("No input or intermediate topics specified. Skipping seek.");
@@ -70,8 +70,8 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
             out.println("Seek-to-end for intermediate topics " + intermediates);
         }
         Set<String> existing = topics();
-        boolean inputsThere = reportMissing("input", inputs, existing);
-        boolean intermediatesThere = reportMissing("intermediate", intermediates, existing);
+        boolean inputsExist = reportMissing("input", inputs, existing);
+        boolean intermediatesExist = reportMissing("intermediate", intermediates, existing);
         Map<TopicPartition, Long> plan = new TreeMap<>(PartitionProgress.BY_NAME);
         plan.putAll(plan(partitions(inputs, existing), strategy));
         if (!plan.isEmpty()) {
@@ -89,12 +89,12 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
             client.commit(group, plan);
         }
         out.println("Done.");
-        return inputsThere && intermediatesThere;
+        return inputsExist && intermediatesExist;
     }
 
     private Set<String> topics() throws ExecutionException, InterruptedException {
         return client.admin()
-                .listTopics(client.timed(new ListTopicsOptions()))
+                .listTopics(client.withTimeout(new ListTopicsOptions()))
                 .names()
                 .get();
     }
@@ -120,14 +120,14 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
 
     private Map<TopicPartition, Long> plan(Collection<TopicPartition> partitions, ResetStrategy strategy)
             throws ExecutionException, InterruptedException {
-        ResetStrategy meant = strategy;
+        ResetStrategy effective = strategy;
         if (strategy instanceof ResetStrategy.FromFile(Map<TopicPartition, Long> offsets)) {
             Map<TopicPartition, Long> some = new TreeMap<>(PartitionProgress.BY_NAME);
             some.putAll(offsets);
             some.keySet().retainAll(partitions);
-            meant = new ResetStrategy.FromFile(some);
+            effective = new ResetStrategy.FromFile(some);
         }
-        return new ResetPlanner(client, out, err).plan(group, partitions, meant);
+        return new ResetPlanner(client, out, err).plan(group, partitions, effective);
     }
 
     /**
@@ -138,14 +138,14 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
                 .filter(topic -> isInternal(group, topic))
                 .collect(Collectors.toCollection(TreeSet::new));
         if (!internal.containsAll(only)) {
-            throw new Failure(
+            throw new CommandException(
                     "Invalid topic specified in the --internal-topics option. Ensure that the topics specified are all internal topics. Do a dry run without the --internal-topics option to see the list of all internal topics that can be deleted.");
         }
         Collection<String> deleted = only.isEmpty() ? internal : only;
         out.printf("Deleting %s internal topics %s%n", only.isEmpty() ? "inferred" : "specified", deleted);
         if (!dryRun) {
             client.admin()
-                    .deleteTopics(deleted, client.timed(new DeleteTopicsOptions()))
+                    .deleteTopics(deleted, client.withTimeout(new DeleteTopicsOptions()))
                     .all()
                     .get();
         }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         description =
                 "Let a Kafka Streams application begin anew: move its group's offsets of the input topics, and delete its internal topics. State that its instances keep on disk is theirs to delete, by KafkaStreams#cleanUp.")
 public final class ApplicationResetCommand extends Tool {
-    private static final List<String> WHERE_TO =
+    private static final List<String> RESET_OPTIONS =
             List.of("to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "from-file", "shift-by");
 
     @Option(
@@ -79,7 +79,7 @@ public final class ApplicationResetCommand extends Tool {
 
     @Override
     public Integer call() throws ExecutionException, InterruptedException {
-        List<String> given = WHERE_TO.stream().filter(this::isGiven).toList();
+        List<String> given = RESET_OPTIONS.stream().filter(this::isGiven).toList();
         if (given.size() > 1) {
             throw usage("Option \"[%s]\" can't be used with option \"[%s]\"".formatted(given.get(0), given.get(1)));
         }
@@ -95,9 +95,9 @@ public final class ApplicationResetCommand extends Tool {
                 out().println(
                                 "----Dry run displays the actions which will be performed when running Streams Reset Tool----");
             }
-            boolean allThere = reset.moveOffsets(inputTopics, intermediateTopics, strategy);
+            boolean allTopicsExist = reset.resetOffsets(inputTopics, intermediateTopics, strategy);
             reset.deleteInternalTopics(internalTopics);
-            return allThere ? 0 : 1;
+            return allTopicsExist ? 0 : 1;
         }
     }
 }

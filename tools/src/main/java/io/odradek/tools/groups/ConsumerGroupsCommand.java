@@ -3,7 +3,7 @@ package io.odradek.tools.groups;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.groups.GroupDescriber.View;
@@ -116,11 +116,11 @@ public final class ConsumerGroupsCommand extends Tool {
     @Override
     public Integer call() throws Exception {
         if (resetOffsets && !execute && !dryRun) {
-            err().println(ConsumerGroupRules.NO_EXECUTE);
+            err().println(ConsumerGroupValidator.NO_EXECUTE);
         }
-        Optional<String> complaint = ConsumerGroupRules.complaint(this::isGiven);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = ConsumerGroupValidator.validationError(this::isGiven);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         if (validateRegex != null) {
             validate(validateRegex);
@@ -130,7 +130,7 @@ public final class ConsumerGroupsCommand extends Tool {
             try {
                 run(client);
             } catch (ExecutionException | KafkaException e) {
-                fail(e.getMessage() + client.cause(e));
+                fail(e.getMessage() + client.timeoutHint(e));
             }
         } catch (KafkaException e) {
             fail(String.valueOf(e.getMessage()));
@@ -139,8 +139,8 @@ public final class ConsumerGroupsCommand extends Tool {
     }
 
     /** To standard output and with status 0, as scripts know it from Apache's command. */
-    private void fail(String why) {
-        out().printf("%nError: Executing consumer group command failed due to %s%n", why);
+    private void fail(String reason) {
+        out().printf("%nError: Executing consumer group command failed due to %s%n", reason);
     }
 
     private void validate(String regex) {
@@ -155,10 +155,10 @@ public final class ConsumerGroupsCommand extends Tool {
     private void run(GroupClient client) throws ExecutionException, InterruptedException {
         if (list) {
             GroupLister lister = GroupLister.of(state, type);
-            lister.lines(client.list(lister.question())).forEach(out()::println);
+            lister.lines(client.list(lister.listOptions())).forEach(out()::println);
         } else if (deleteOffsets) {
             if (groups.size() > 1) {
-                throw new Failure("Found multiple arguments for option group, but you asked for only one");
+                throw new CommandException("Found multiple arguments for option group, but you asked for only one");
             }
             new GroupRemover(client, out()).deleteOffsets(groups.getFirst(), topicArguments());
         } else {

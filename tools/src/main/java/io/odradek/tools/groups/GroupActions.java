@@ -74,12 +74,12 @@ final class GroupActions {
     @Mixin
     private final ResetTarget target = new ResetTarget();
 
-    boolean namesStates() {
+    boolean hasStateFilter() {
         return state != null && !state.isEmpty();
     }
 
     /** The groups that were named, or all of the type. */
-    List<String> wanted(GroupClient client, GroupType type) throws ExecutionException, InterruptedException {
+    List<String> selectedGroups(GroupClient client, GroupType type) throws ExecutionException, InterruptedException {
         return allGroups ? client.allGroups(type) : groups.stream().distinct().toList();
     }
 
@@ -92,12 +92,12 @@ final class GroupActions {
     List<String> listing(GroupClient client, GroupType type) throws ExecutionException, InterruptedException {
         Set<GroupState> states = GroupLister.states(state == null ? "" : state, GroupState.groupStatesForType(type));
         var found = client.list(
-                client.timed(new ListGroupsOptions()).withTypes(Set.of(type)).inGroupStates(states));
+                client.withTimeout(new ListGroupsOptions()).withTypes(Set.of(type)).inGroupStates(states));
         if (state == null) {
             return found.stream().map(GroupListing::groupId).toList();
         }
-        return new Rows<>(found)
-                .column("GROUP", Rows.NAME, GroupListing::groupId)
+        return new TableBuilder<>(found)
+                .column("GROUP", TableBuilder.NAME, GroupListing::groupId)
                 .last("STATE", group -> group.groupState().orElse(GroupState.UNKNOWN));
     }
 }

@@ -49,7 +49,7 @@ final class GroupClient implements AutoCloseable {
     }
 
     /** Why nobody may coordinate groups, to follow {@code failure}; empty where that is not it. */
-    String cause(Throwable failure) throws InterruptedException {
+    String timeoutHint(Throwable failure) throws InterruptedException {
         if (!(Launcher.cause(failure) instanceof TimeoutException)) {
             return "";
         }
@@ -85,7 +85,7 @@ final class GroupClient implements AutoCloseable {
 
     /** Every group of the type, sorted by name. */
     List<String> allGroups(GroupType type) throws ExecutionException, InterruptedException {
-        return list(timed(new ListGroupsOptions()).withTypes(Set.of(type))).stream()
+        return list(withTimeout(new ListGroupsOptions()).withTypes(Set.of(type))).stream()
                 .map(GroupListing::groupId)
                 .toList();
     }
@@ -93,7 +93,7 @@ final class GroupClient implements AutoCloseable {
     /** The groups, which must all exist. */
     Map<String, ConsumerGroupDescription> describe(Collection<String> groups)
             throws ExecutionException, InterruptedException {
-        return admin.describeConsumerGroups(groups, timed(new DescribeConsumerGroupsOptions()))
+        return admin.describeConsumerGroups(groups, withTimeout(new DescribeConsumerGroupsOptions()))
                 .all()
                 .get();
     }
@@ -115,7 +115,7 @@ final class GroupClient implements AutoCloseable {
             throws ExecutionException, InterruptedException {
         Map<String, ListConsumerGroupOffsetsSpec> specs = groups.stream()
                 .collect(Collectors.toMap(Function.identity(), group -> new ListConsumerGroupOffsetsSpec()));
-        return admin.listConsumerGroupOffsets(specs, timed(new ListConsumerGroupOffsetsOptions()))
+        return admin.listConsumerGroupOffsets(specs, withTimeout(new ListConsumerGroupOffsetsOptions()))
                 .all()
                 .get();
     }
@@ -127,9 +127,9 @@ final class GroupClient implements AutoCloseable {
     }
 
     /** The offset of each partition; one that cannot be had (no leader, deleted) is left out. */
-    Map<TopicPartition, Long> reachable(Collection<TopicPartition> partitions, OffsetSpec spec)
+    Map<TopicPartition, Long> availableOffsets(Collection<TopicPartition> partitions, OffsetSpec spec)
             throws InterruptedException {
-        ListOffsetsResult result = ask(partitions, spec);
+        ListOffsetsResult result = listOffsets(partitions, spec);
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (TopicPartition partition : partitions) {
             try {
@@ -144,20 +144,20 @@ final class GroupClient implements AutoCloseable {
     /** The offset of each partition, all of which must be there. */
     Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec)
             throws ExecutionException, InterruptedException {
-        return ask(partitions, spec).all().get().entrySet().stream()
+        return listOffsets(partitions, spec).all().get().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().offset()));
     }
 
-    private ListOffsetsResult ask(Collection<TopicPartition> partitions, OffsetSpec spec) {
+    private ListOffsetsResult listOffsets(Collection<TopicPartition> partitions, OffsetSpec spec) {
         return admin.listOffsets(
                 partitions.stream().collect(Collectors.toMap(Function.identity(), p -> spec)),
-                timed(new ListOffsetsOptions()));
+                withTimeout(new ListOffsetsOptions()));
     }
 
     /** The topics, which must all exist. */
     Map<String, TopicDescription> topics(Collection<String> topics) throws ExecutionException, InterruptedException {
-        return admin.describeTopics(topics, timed(new DescribeTopicsOptions()))
+        return admin.describeTopics(topics, withTimeout(new DescribeTopicsOptions()))
                 .allTopicNames()
                 .get();
     }
@@ -165,12 +165,12 @@ final class GroupClient implements AutoCloseable {
     void commit(String group, Map<TopicPartition, Long> offsets) throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetAndMetadata> commits = offsets.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> new OffsetAndMetadata(entry.getValue())));
-        admin.alterConsumerGroupOffsets(group, commits, timed(new AlterConsumerGroupOffsetsOptions()))
+        admin.alterConsumerGroupOffsets(group, commits, withTimeout(new AlterConsumerGroupOffsetsOptions()))
                 .all()
                 .get();
     }
 
-    <T extends AbstractOptions<T>> T timed(T options) {
+    <T extends AbstractOptions<T>> T withTimeout(T options) {
         return options.timeoutMs(timeoutMs);
     }
 

@@ -45,16 +45,16 @@ record GroupDescriber(GroupClient client, PrintWriter out, PrintWriter err, bool
                 partitions.addAll(member.assignment().topicPartitions());
             }
         }
-        Map<TopicPartition, Long> ends = client.reachable(partitions, OffsetSpec.latest());
+        Map<TopicPartition, Long> ends = client.availableOffsets(partitions, OffsetSpec.latest());
         for (ConsumerGroupDescription group : groups.values()) {
-            Map<TopicPartition, @Nullable OffsetAndMetadata> its = committed.getOrDefault(group.groupId(), Map.of());
-            List<PartitionProgress> rows = PartitionProgress.of(group, its, ends);
+            Map<TopicPartition, @Nullable OffsetAndMetadata> groupOffsets = committed.getOrDefault(group.groupId(), Map.of());
+            List<PartitionProgress> rows = PartitionProgress.of(group, groupOffsets, ends);
             show(group, rows.isEmpty() ? List.of() : GroupText.offsets(group.groupId(), rows, verbose));
         }
     }
 
     private void show(ConsumerGroupDescription group, List<String> lines) {
-        GroupText.remark(group).ifPresent(remark -> {
+        GroupText.stateNotice(group).ifPresent(remark -> {
             err.println();
             err.println(remark);
         });

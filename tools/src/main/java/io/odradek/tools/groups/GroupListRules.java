@@ -21,7 +21,7 @@ record GroupListRules(
     private static final List<String> FILTERS = List.of("group-type", "protocol");
 
     /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
-    static Optional<String> complaint(Predicate<String> given, @Nullable String type) {
+    static Optional<String> validationError(Predicate<String> given, @Nullable String type) {
         if (!given.test("bootstrap-server")) {
             return Optional.of("Missing required option(s) [bootstrap-server]");
         }

@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.groups.Columns.Column;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ record GroupLister(
     static Set<GroupState> states(String text, Set<GroupState> valid) {
         Set<GroupState> wanted = names(text).map(GroupState::parse).collect(Collectors.toSet());
         if (!valid.containsAll(wanted)) {
-            throw new Failure(
+            throw new CommandException(
                     "Invalid state list '%s'. Valid states are: %s".formatted(text, join(EnumSet.copyOf(valid))));
         }
         return wanted;
@@ -54,7 +54,7 @@ record GroupLister(
         Set<GroupType> valid = EnumSet.of(GroupType.CONSUMER, GroupType.CLASSIC);
         Set<GroupType> wanted = names(text).map(GroupType::parse).collect(Collectors.toSet());
         if (!valid.containsAll(wanted)) {
-            throw new Failure("Invalid types list '%s'. Valid types are: %s".formatted(text, join(valid)));
+            throw new CommandException("Invalid types list '%s'. Valid types are: %s".formatted(text, join(valid)));
         }
         return wanted;
     }
@@ -67,7 +67,7 @@ record GroupLister(
         return values.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 
-    ListGroupsOptions question() {
+    ListGroupsOptions listOptions() {
         ListGroupsOptions options = ListGroupsOptions.forConsumerGroups();
         if (states != null && !states.isEmpty()) {
             options.inGroupStates(states);

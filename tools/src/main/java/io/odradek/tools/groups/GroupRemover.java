@@ -41,36 +41,36 @@ record GroupRemover(GroupClient client, PrintWriter out) {
      */
     List<String> delete(GroupType type, Collection<String> groups) throws ExecutionException, InterruptedException {
         Map<String, GroupState> states = new HashMap<>();
-        client.list(client.timed(new ListGroupsOptions()).withTypes(Set.of(type)))
+        client.list(client.withTimeout(new ListGroupsOptions()).withTypes(Set.of(type)))
                 .forEach(group -> states.put(group.groupId(), group.groupState().orElse(GroupState.EMPTY)));
-        Map<String, Throwable> refused = new HashMap<>();
+        Map<String, Throwable> rejected = new HashMap<>();
         for (String group : groups) {
             GroupState state = states.get(group);
             if (state == null) {
-                refused.put(
+                rejected.put(
                         group,
                         type == GroupType.SHARE
                                 ? new GroupIdNotFoundException("Group '%s' is not a share group.".formatted(group))
                                 : new IllegalArgumentException(
                                         "Group '%s' does not exist or is not a streams group.".formatted(group)));
             } else if (state != GroupState.EMPTY) {
-                refused.put(group, new GroupNotEmptyException("%s group '%s' is not EMPTY.".formatted(type, group)));
+                rejected.put(group, new GroupNotEmptyException("%s group '%s' is not EMPTY.".formatted(type, group)));
             }
         }
-        return delete(type, groups, refused);
+        return delete(type, groups, rejected);
     }
 
-    private List<String> delete(GroupType type, Collection<String> groups, Map<String, Throwable> refused)
+    private List<String> delete(GroupType type, Collection<String> groups, Map<String, Throwable> rejected)
             throws InterruptedException {
-        List<String> asked =
-                groups.stream().filter(group -> !refused.containsKey(group)).toList();
+        List<String> requested =
+                groups.stream().filter(group -> !rejected.containsKey(group)).toList();
         var results = client.admin()
-                .deleteConsumerGroups(asked, client.timed(new DeleteConsumerGroupsOptions()))
+                .deleteConsumerGroups(requested, client.withTimeout(new DeleteConsumerGroupsOptions()))
                 .deletedGroups();
         List<String> deleted = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         for (String group : new TreeSet<>(groups)) {
-            Throwable failure = refused.containsKey(group) ? refused.get(group) : failure(results.get(group));
+            Throwable failure = rejected.containsKey(group) ? rejected.get(group) : failure(results.get(group));
             if (failure == null) {
                 deleted.add(group);
             } else {
@@ -114,7 +114,7 @@ record GroupRemover(GroupClient client, PrintWriter out) {
         TreeMap<TopicPartition, @Nullable Throwable> outcomes = new TreeMap<>(PartitionProgress.BY_NAME);
         TreeSet<TopicPartition> partitions = partitions(topics, outcomes);
         DeleteConsumerGroupOffsetsResult result = client.admin()
-                .deleteConsumerGroupOffsets(group, partitions, client.timed(new DeleteConsumerGroupOffsetsOptions()));
+                .deleteConsumerGroupOffsets(group, partitions, client.withTimeout(new DeleteConsumerGroupOffsetsOptions()));
         Throwable overall = failure(result.all());
         for (TopicPartition partition : partitions) {
             outcomes.put(partition, failure(result.partitionResult(partition)));
@@ -140,7 +140,7 @@ record GroupRemover(GroupClient client, PrintWriter out) {
                 .map(TopicArgument::topic)
                 .toList();
         var described = client.admin()
-                .describeTopics(whole, client.timed(new DescribeTopicsOptions()))
+                .describeTopics(whole, client.withTimeout(new DescribeTopicsOptions()))
                 .topicNameValues();
         for (var entry : described.entrySet()) {
             String topic = entry.getKey();

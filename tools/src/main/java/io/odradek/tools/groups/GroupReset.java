@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;
@@ -25,7 +25,7 @@ public record GroupReset(Admin admin, int timeoutMs, String group) {
                 .reset(List.of(group), _ -> strategy)
                 .get(group);
         if (plan == null) {
-            throw new Failure(
+            throw new CommandException(
                     "The group '%s' has members, which would overwrite the new offsets: stop its consumers first."
                             .formatted(group));
         }

@@ -102,7 +102,7 @@ final class GroupText {
     }
 
     /** What is remarkable about the group's state. */
-    static Optional<String> remark(ConsumerGroupDescription group) {
+    static Optional<String> stateNotice(ConsumerGroupDescription group) {
         String quoted = "'" + group.groupId() + "'";
         return switch (group.groupState()) {
             case DEAD -> Optional.of("Error: Consumer group %s does not exist.".formatted(quoted));

@@ -49,9 +49,9 @@ public final class GroupsCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        Optional<String> complaint = GroupListRules.complaint(this::isGiven, groupType);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = GroupListRules.validationError(this::isGiven, groupType);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         GroupListRules rules = new GroupListRules(
                 groupType == null ? null : GroupType.parse(groupType), protocol, consumer, share, streams);

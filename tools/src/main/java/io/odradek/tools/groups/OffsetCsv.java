@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,11 +17,11 @@ final class OffsetCsv {
     private OffsetCsv() {}
 
     /** A line for each partition; with the group if there are several. */
-    static List<String> lines(Map<String, Map<TopicPartition, Long>> plans, boolean several) {
+    static List<String> lines(Map<String, Map<TopicPartition, Long>> plans, boolean multipleGroups) {
         List<String> lines = new ArrayList<>();
         plans.forEach((group, plan) -> plan.forEach((partition, offset) -> {
             String line = "%s,%d,%d".formatted(partition.topic(), partition.partition(), offset);
-            lines.add(several ? quoted(group) + "," + line : line);
+            lines.add(multipleGroups ? quoted(group) + "," + line : line);
         }));
         return lines;
     }
@@ -34,10 +34,10 @@ final class OffsetCsv {
     /**
      * Reads what {@link #lines} wrote.
      *
-     * @param only the group that lines without one are for; empty when they may not be there
-     * @throws Failure naming the line that makes no sense
+     * @param defaultGroup the group that lines without one are for; empty when they may not be there
+     * @throws CommandException naming the line that makes no sense
      */
-    static Map<String, Map<TopicPartition, Long>> parse(List<String> lines, String only) {
+    static Map<String, Map<TopicPartition, Long>> parse(List<String> lines, String defaultGroup) {
         Map<String, Map<TopicPartition, Long>> plans = new HashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).isBlank()) {
@@ -45,26 +45,26 @@ final class OffsetCsv {
             }
             List<String> fields = fields(lines.get(i));
             boolean hasGroup = fields.size() == 4;
-            if (!hasGroup && (fields.size() != 3 || only.isEmpty())) {
-                throw malformed(lines.get(i), i + 1, only);
+            if (!hasGroup && (fields.size() != 3 || defaultGroup.isEmpty())) {
+                throw malformed(lines.get(i), i + 1, defaultGroup);
             }
             int at = hasGroup ? 1 : 0;
-            String group = hasGroup ? fields.getFirst() : only;
+            String group = hasGroup ? fields.getFirst() : defaultGroup;
             try {
                 plans.computeIfAbsent(group, g -> new HashMap<>())
                         .put(
                                 new TopicPartition(fields.get(at), Integer.parseInt(fields.get(at + 1))),
                                 Long.parseLong(fields.get(at + 2)));
             } catch (NumberFormatException e) {
-                throw malformed(lines.get(i), i + 1, only);
+                throw malformed(lines.get(i), i + 1, defaultGroup);
             }
         }
         return plans;
     }
 
-    private static Failure malformed(String line, int number, String only) {
-        return new Failure("--from-file: line %d, '%s', is not of the form %s"
-                .formatted(number, line, only.isEmpty() ? "group,topic,partition,offset" : "topic,partition,offset"));
+    private static CommandException malformed(String line, int number, String defaultGroup) {
+        return new CommandException("--from-file: line %d, '%s', is not of the form %s"
+                .formatted(number, line, defaultGroup.isEmpty() ? "group,topic,partition,offset" : "topic,partition,offset"));
     }
 
     private static List<String> fields(String line) {

@@ -73,20 +73,20 @@ record OffsetReset(
     static Collection<TopicPartition> partitions(GroupClient client, List<TopicArgument> topics)
             throws ExecutionException, InterruptedException {
         Map<String, TopicDescription> described = described(client, topics);
-        TreeSet<TopicPartition> meant = new TreeSet<>(PartitionProgress.BY_NAME);
+        TreeSet<TopicPartition> selected = new TreeSet<>(PartitionProgress.BY_NAME);
         TreeSet<TopicPartition> existing = new TreeSet<>(PartitionProgress.BY_NAME);
         described.forEach((name, topic) ->
                 topic.partitions().forEach(p -> existing.add(new TopicPartition(name, p.partition()))));
         for (TopicArgument topic : topics) {
-            meant.addAll(topic.given());
+            selected.addAll(topic.given());
             if (topic.isWhole()) {
                 existing.stream()
                         .filter(partition -> partition.topic().equals(topic.topic()))
-                        .forEach(meant::add);
+                        .forEach(selected::add);
             }
         }
-        requireExisting(meant, existing);
-        return meant;
+        requireExisting(selected, existing);
+        return selected;
     }
 
     private static Map<String, TopicDescription> described(GroupClient client, List<TopicArgument> topics)
@@ -101,8 +101,8 @@ record OffsetReset(
         }
     }
 
-    private static void requireExisting(TreeSet<TopicPartition> meant, TreeSet<TopicPartition> existing) {
-        String missing = meant.stream()
+    private static void requireExisting(TreeSet<TopicPartition> selected, TreeSet<TopicPartition> existing) {
+        String missing = selected.stream()
                 .filter(partition -> !existing.contains(partition))
                 .map(TopicPartition::toString)
                 .collect(Collectors.joining(","));

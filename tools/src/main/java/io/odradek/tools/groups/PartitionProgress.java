@@ -46,9 +46,9 @@ record PartitionProgress(
         group.members().stream()
                 .sorted(Comparator.comparingInt(PartitionProgress::load).reversed())
                 .forEach(member -> {
-                    Set<TopicPartition> its = member.assignment().topicPartitions();
-                    read.addAll(its);
-                    its.stream().sorted(BY_NAME).forEach(p -> rows.add(at(p, committed, endOffsets, member)));
+                    Set<TopicPartition> assigned = member.assignment().topicPartitions();
+                    read.addAll(assigned);
+                    assigned.stream().sorted(BY_NAME).forEach(p -> rows.add(at(p, committed, endOffsets, member)));
                 });
         committed.keySet().stream()
                 .filter(partition -> !read.contains(partition))

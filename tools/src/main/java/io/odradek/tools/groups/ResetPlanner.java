@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.groups.ResetStrategy.FromFile;
 import io.odradek.tools.groups.ResetStrategy.ShiftBy;
 import io.odradek.tools.groups.ResetStrategy.ToCurrent;
@@ -121,7 +121,7 @@ record ResetPlanner(GroupClient client, Positions positions, PrintWriter out, Pr
         for (TopicPartition partition : partitions) {
             @Nullable OffsetAndMetadata commit = committed.get(partition);
             if (commit == null) {
-                throw new Failure("Cannot shift offset for partition %s since there is no current committed offset"
+                throw new CommandException("Cannot shift offset for partition %s since there is no current committed offset"
                         .formatted(partition));
             }
             shifted.put(partition, commit.offset() + by);

@@ -48,11 +48,11 @@ final class ResetTarget {
     /**
      * What is asked for, by group; nothing where no option was given.
      *
-     * @param only the group that lines of a file without one mean; empty for none
+     * @param defaultGroup the group that lines of a file without one mean; empty for none
      */
-    Optional<Function<String, ResetStrategy>> strategy(String only) {
+    Optional<Function<String, ResetStrategy>> strategy(String defaultGroup) {
         if (fromFile != null) {
-            var plans = OffsetCsv.parse(TextArgument.read(fromFile).lines().toList(), only);
+            var plans = OffsetCsv.parse(TextArgument.read(fromFile).lines().toList(), defaultGroup);
             return Optional.of(group -> new ResetStrategy.FromFile(plans.getOrDefault(group, Map.of())));
         }
         return Optional.ofNullable(uniform()).map(strategy -> _ -> strategy);

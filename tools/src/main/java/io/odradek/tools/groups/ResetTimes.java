@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -26,7 +26,7 @@ final class ResetTimes {
                     ? zoned.toInstant().toEpochMilli()
                     : LocalDateTime.from(time).toInstant(ZoneOffset.UTC).toEpochMilli();
         } catch (DateTimeException e) {
-            throw new Failure(
+            throw new CommandException(
                     "--to-datetime '%s' is not of the form YYYY-MM-DDThh:mm:ss.sss; an offset such as Z or +02:00 may follow (UTC without one)"
                             .formatted(text),
                     e);
@@ -38,7 +38,7 @@ final class ResetTimes {
         try {
             return nowMs - Duration.parse(duration).toMillis();
         } catch (DateTimeException | ArithmeticException e) {
-            throw new Failure("--by-duration '%s' is not of the form PnDTnHnMnS, as in PT1H30M".formatted(duration), e);
+            throw new CommandException("--by-duration '%s' is not of the form PnDTnHnMnS, as in PT1H30M".formatted(duration), e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import static io.odradek.tools.groups.Rows.NAME;
+import static io.odradek.tools.groups.TableBuilder.NAME;
 
 import java.util.Comparator;
 import java.util.List;
@@ -32,15 +32,15 @@ record ShareGroupText(ShareGroupDescription group, boolean verbose) {
         return plan.isEmpty() ? List.of() : partitions(group, plan).last("NEW-OFFSET", Map.Entry::getValue);
     }
 
-    private static <V> Rows<Map.Entry<TopicPartition, V>> partitions(String group, Map<TopicPartition, V> values) {
-        return new Rows<>(values.entrySet())
+    private static <V> TableBuilder<Map.Entry<TopicPartition, V>> partitions(String group, Map<TopicPartition, V> values) {
+        return new TableBuilder<>(values.entrySet())
                 .column("GROUP", NAME, _ -> group)
                 .column("TOPIC", NAME, row -> row.getKey().topic())
                 .column("PARTITION", 10, row -> row.getKey().partition());
     }
 
     List<String> members() {
-        return new Rows<>(group.members().stream()
+        return new TableBuilder<>(group.members().stream()
                         .sorted(Comparator.comparing(ShareMemberDescription::consumerId))
                         .toList())
                 .column("GROUP", NAME, _ -> group.groupId())
@@ -71,7 +71,7 @@ record ShareGroupText(ShareGroupDescription group, boolean verbose) {
 
     List<String> state() {
         Node node = group.coordinator();
-        return new Rows<>(List.of(group))
+        return new TableBuilder<>(List.of(group))
                 .column("GROUP", NAME, ShareGroupDescription::groupId)
                 .column("COORDINATOR (ID)", 25, _ -> "%s:%d  (%d)".formatted(node.host(), node.port(), node.id()))
                 .column("STATE", NAME, ShareGroupDescription::groupState)

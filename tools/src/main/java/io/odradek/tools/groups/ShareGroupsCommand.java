@@ -1,7 +1,7 @@
 package io.odradek.tools.groups;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.util.ArrayList;
@@ -47,33 +47,33 @@ public final class ShareGroupsCommand extends Tool {
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<String> complaint = GroupActionRules.ofShareGroups(this::isGiven, actions);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = GroupActionValidator.ofShareGroups(this::isGiven, actions);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         require(!actions.dryRun || actions.resetOffsets, "Only Option [reset-offsets] accepts [dry-run]");
         try (GroupClient client = new GroupClient(connection.connect(), actions.timeoutMs)) {
             try {
-                run(client, new ShareGroups(client));
+                run(client, new ShareGroupClient(client));
             } catch (ExecutionException | KafkaException e) {
                 // To standard output and with status 0, as scripts know it from Apache's command.
                 out().printf(
                                 "%nError: Executing share group command failed due to %s%s%n",
-                                e.getMessage(), client.cause(e));
+                                e.getMessage(), client.timeoutHint(e));
             }
         }
         return 0;
     }
 
-    private void run(GroupClient client, ShareGroups groups) throws ExecutionException, InterruptedException {
+    private void run(GroupClient client, ShareGroupClient groups) throws ExecutionException, InterruptedException {
         if (actions.list) {
             actions.listing(client, GroupType.SHARE).forEach(out()::println);
         } else if (actions.describe) {
-            for (ShareGroupDescription group : groups.describe(actions.wanted(client, GroupType.SHARE))) {
+            for (ShareGroupDescription group : groups.describe(actions.selectedGroups(client, GroupType.SHARE))) {
                 describe(groups, group);
             }
         } else if (actions.delete) {
-            new GroupRemover(client, out()).delete(GroupType.SHARE, actions.wanted(client, GroupType.SHARE));
+            new GroupRemover(client, out()).delete(GroupType.SHARE, actions.selectedGroups(client, GroupType.SHARE));
         } else if (actions.deleteOffsets) {
             deleteOffsets(groups, onlyGroup());
         } else {
@@ -88,7 +88,7 @@ public final class ShareGroupsCommand extends Tool {
         return actions.groups.getFirst();
     }
 
-    private void describe(ShareGroups groups, ShareGroupDescription group)
+    private void describe(ShareGroupClient groups, ShareGroupDescription group)
             throws ExecutionException, InterruptedException {
         var text = new ShareGroupText(group, actions.verbose);
         if (!actions.members && actions.state == null) {
@@ -109,7 +109,7 @@ public final class ShareGroupsCommand extends Tool {
         }
     }
 
-    private void deleteOffsets(ShareGroups groups, String group) throws InterruptedException {
+    private void deleteOffsets(ShareGroupClient groups, String group) throws InterruptedException {
         var result = groups.deleteOffsets(group, Set.copyOf(topics));
         Map<String, String> outcomes = new TreeMap<>();
         for (String topic : topics) {
@@ -120,15 +120,15 @@ public final class ShareGroupsCommand extends Tool {
         if (overall != null && !DeletionText.isOfPartition(overall)) {
             out().printf("%nError: %s%n", overall.getMessage());
         }
-        print(new Rows<>(outcomes.entrySet())
-                .column("TOPIC", Rows.NAME, Map.Entry::getKey)
+        print(new TableBuilder<>(outcomes.entrySet())
+                .column("TOPIC", TableBuilder.NAME, Map.Entry::getKey)
                 .last("STATUS", Map.Entry::getValue));
     }
 
-    private void reset(GroupClient client, ShareGroups groups, String group)
+    private void reset(GroupClient client, ShareGroupClient groups, String group)
             throws ExecutionException, InterruptedException {
         if (groups.isActive(group)) {
-            throw new Failure("Share group '%s' is not empty.".formatted(group));
+            throw new CommandException("Share group '%s' is not empty.".formatted(group));
         }
         Collection<TopicPartition> partitions = allTopics
                 ? groups.offsets(group).keySet()

@@ -1,8 +1,8 @@
 package io.odradek.tools.groups;
 
-import static io.odradek.tools.groups.Rows.NAME;
+import static io.odradek.tools.groups.TableBuilder.NAME;
 
-import io.odradek.tools.groups.StreamsGroups.Progress;
+import io.odradek.tools.groups.StreamsGroupClient.TaskProgress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,23 +21,23 @@ record StreamsGroupText(StreamsGroupDescription group, boolean verbose) {
     private static final String PLAN = "%-30s %-30s %-10s %-15s";
 
     /** Nothing at all while no task is assigned. */
-    List<String> offsets(List<Progress> progress) {
+    List<String> offsets(List<TaskProgress> progress) {
         if (progress.isEmpty()) {
             return List.of();
         }
-        return new Rows<>(progress)
+        return new TableBuilder<>(progress)
                 .column("GROUP", NAME, _ -> group.groupId())
                 .column("TOPIC", NAME, row -> row.partition().topic())
                 .column("PARTITION", 10, row -> row.partition().partition())
                 .columnIf(verbose, "CURRENT-OFFSET", 15, row -> row.commit().map(OffsetAndMetadata::offset))
                 .columnIf(verbose, "LEADER-EPOCH", 15, row -> row.commit().flatMap(OffsetAndMetadata::leaderEpoch))
-                .columnIf(verbose, "LOG-END-OFFSET", 15, Progress::end)
-                .column("OFFSET-LAG", verbose ? 15 : 0, Progress::lag)
+                .columnIf(verbose, "LOG-END-OFFSET", 15, TaskProgress::end)
+                .column("OFFSET-LAG", verbose ? 15 : 0, TaskProgress::lag)
                 .lines();
     }
 
     List<String> members() {
-        return new Rows<>(group.members().stream()
+        return new TableBuilder<>(group.members().stream()
                         .sorted(Comparator.comparing(StreamsGroupMemberDescription::memberId))
                         .toList())
                 .column("GROUP", NAME, _ -> group.groupId())
@@ -73,7 +73,7 @@ record StreamsGroupText(StreamsGroupDescription group, boolean verbose) {
 
     List<String> state() {
         Node node = group.coordinator();
-        return new Rows<>(List.of(group))
+        return new TableBuilder<>(List.of(group))
                 .column("GROUP", NAME, StreamsGroupDescription::groupId)
                 .column("COORDINATOR (ID)", 25, _ -> "%s:%d (%d)".formatted(node.host(), node.port(), node.id()))
                 .column("ASSIGNOR", NAME, StreamsGroupDescription::assignorName)

@@ -1,7 +1,7 @@
 package io.odradek.tools.groups;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.util.ArrayList;
@@ -67,33 +67,33 @@ public final class StreamsGroupsCommand extends Tool {
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<String> complaint = GroupActionRules.ofStreamsGroups(this::isGiven, actions);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = GroupActionValidator.ofStreamsGroups(this::isGiven, actions);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         try (GroupClient client = new GroupClient(connection.connect(), actions.timeoutMs)) {
             try {
-                return run(client, new StreamsGroups(client, out())) ? 0 : 1;
+                return run(client, new StreamsGroupClient(client, out())) ? 0 : 1;
             } catch (ExecutionException | KafkaException e) {
                 out().printf(
                                 "%nError: Executing streams group command failed due to %s%s%n",
-                                e.getMessage(), client.cause(e));
+                                e.getMessage(), client.timeoutHint(e));
                 return 1;
             }
         }
     }
 
     /** Whether it ends well; as in Apache's command, a group that refuses a change is only reported. */
-    private boolean run(GroupClient client, StreamsGroups groups) throws ExecutionException, InterruptedException {
+    private boolean run(GroupClient client, StreamsGroupClient groups) throws ExecutionException, InterruptedException {
         if (actions.list) {
             actions.listing(client, GroupType.STREAMS).forEach(out()::println);
             return true;
         }
-        List<String> wanted = actions.wanted(client, GroupType.STREAMS);
-        boolean well = true;
+        List<String> wanted = actions.selectedGroups(client, GroupType.STREAMS);
+        boolean success = true;
         if (actions.describe) {
             for (String group : wanted) {
-                well &= describe(groups, groups.describe(group, topology));
+                success &= describe(groups, groups.describe(group, topology));
             }
         } else if (actions.delete) {
             delete(client, groups, wanted);
@@ -102,10 +102,10 @@ public final class StreamsGroupsCommand extends Tool {
         } else {
             reset(client, groups, wanted);
         }
-        return well;
+        return success;
     }
 
-    private boolean describe(StreamsGroups groups, StreamsGroupDescription group)
+    private boolean describe(StreamsGroupClient groups, StreamsGroupDescription group)
             throws ExecutionException, InterruptedException {
         var text = new StreamsGroupText(group, actions.verbose);
         String idle = "Streams group '%s' has no active members.".formatted(group.groupId());
@@ -130,7 +130,7 @@ public final class StreamsGroupsCommand extends Tool {
         return true;
     }
 
-    private List<TopicArgument> inputs(GroupClient client, StreamsGroups groups, String group)
+    private List<TopicArgument> inputs(GroupClient client, StreamsGroupClient groups, String group)
             throws ExecutionException, InterruptedException {
         if (!allTopics) {
             return topics.stream().map(TopicArgument::parse).toList();
@@ -144,7 +144,7 @@ public final class StreamsGroupsCommand extends Tool {
                 .toList();
     }
 
-    private void delete(GroupClient client, StreamsGroups groups, List<String> wanted)
+    private void delete(GroupClient client, StreamsGroupClient groups, List<String> wanted)
             throws ExecutionException, InterruptedException {
         // Asked for beforehand: the topology goes with the group.
         Map<String, Set<String>> internal = new TreeMap<>();
@@ -158,7 +158,7 @@ public final class StreamsGroupsCommand extends Tool {
         groups.deleteTopicsOf(internal);
     }
 
-    private void reset(GroupClient client, StreamsGroups groups, List<String> wanted)
+    private void reset(GroupClient client, StreamsGroupClient groups, List<String> wanted)
             throws ExecutionException, InterruptedException {
         Function<String, ResetStrategy> strategy = actions.strategy();
         Map<String, Map<TopicPartition, Long>> plans = new TreeMap<>();
@@ -171,9 +171,9 @@ public final class StreamsGroupsCommand extends Tool {
                                 group, state);
                 continue;
             }
-            Collection<String> doomed = doomedTopics(groups, group);
+            Collection<String> toDelete = topicsToDelete(groups, group);
             var partitions = OffsetReset.partitions(client, inputs(client, groups, group));
-            if (!groups.hasRead(group, partitions)) {
+            if (!groups.hasOffsetsFor(group, partitions)) {
                 out().printf("%nError: One or more topics are not part of the group '%s'.%n", group);
                 continue;
             }
@@ -181,7 +181,7 @@ public final class StreamsGroupsCommand extends Tool {
             if (actions.execute && !plan.isEmpty()) {
                 client.commit(group, plan);
             }
-            groups.deleteTopics(doomed)
+            groups.deleteTopics(toDelete)
                     .ifPresent(failure -> out().printf(
                                     "%nError: Deleting internal topics for group '%s' failed %s%n",
                                     group,
@@ -202,14 +202,14 @@ public final class StreamsGroupsCommand extends Tool {
     }
 
     /** Apache's command deletes whatever topic is named, the application's input too; this one does not. */
-    private Collection<String> doomedTopics(StreamsGroups groups, String group)
+    private Collection<String> topicsToDelete(StreamsGroupClient groups, String group)
             throws ExecutionException, InterruptedException {
         if (allInternalTopics) {
             return groups.internalTopics(group);
         }
         for (String topic : internalTopics) {
             if (!ApplicationReset.isInternal(group, topic)) {
-                throw new Failure(
+                throw new CommandException(
                         "--delete-internal-topic %s: that is no internal topic of the group '%s', which is left as it is; kafka-topics.sh --delete deletes any topic"
                                 .formatted(topic, group));
             }

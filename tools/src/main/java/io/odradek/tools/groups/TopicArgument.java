@@ -1,6 +1,6 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
@@ -15,7 +15,7 @@ record TopicArgument(String topic, List<Integer> partitions) {
     static TopicArgument parse(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length > 2 || parts[0].isEmpty()) {
-            throw new Failure("Invalid topic arg '%s', expected topic name and partitions".formatted(text));
+            throw new CommandException("Invalid topic arg '%s', expected topic name and partitions".formatted(text));
         }
         List<Integer> partitions = new ArrayList<>();
         if (parts.length == 2) {
@@ -30,7 +30,7 @@ record TopicArgument(String topic, List<Integer> partitions) {
         try {
             return Integer.parseUnsignedInt(number);
         } catch (NumberFormatException e) {
-            throw new Failure("Invalid partition '%s' specified in topic arg '%s'".formatted(number, text), e);
+            throw new CommandException("Invalid partition '%s' specified in topic arg '%s'".formatted(number, text), e);
         }
     }
 

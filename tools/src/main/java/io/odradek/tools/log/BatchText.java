@@ -18,7 +18,7 @@ final class BatchText {
 
     private BatchText() {}
 
-    static String of(RecordBatchView batch, long position, boolean sound) {
+    static String of(RecordBatchView batch, long position, boolean crcValid) {
         return "baseOffset: %d lastOffset: %d count: %d baseSequence: %d lastSequence: %d producerId: %d producerEpoch: %d partitionLeaderEpoch: %d isTransactional: %b isControl: %b deleteHorizonMs: %s position: %d %s: %d size: %d magic: %d compresscodec: %s crc: %d isvalid: %b"
                 .formatted(
                         batch.baseOffset(),
@@ -41,7 +41,7 @@ final class BatchText {
                                 .map(Compression::configName)
                                 .orElse("unknown"),
                         Integer.toUnsignedLong(batch.crc()),
-                        sound);
+                        crcValid);
     }
 
     private static String name(TimestampType type) {

@@ -1,7 +1,7 @@
 package io.odradek.tools.log;
 
 import io.odradek.log.segment.SegmentFiles;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.io.IOException;
@@ -89,26 +89,26 @@ public final class DumpLogCommand extends Tool {
         try (var logs = new JournaledSegments(err())) {
             return dumpAll(logs);
         } catch (IOException e) {
-            throw new Failure(Launcher.sentence(e), e);
+            throw new CommandException(Launcher.errorMessage(e), e);
         }
     }
 
     private int dumpAll(JournaledSegments logs) {
         boolean shown = data || offsets || shareGroups;
-        Findings findings = new Findings(out(), err());
+        DumpProblems problems = new DumpProblems(out(), err());
         SegmentDump segments = new SegmentDump(
-                logs, out(), findings, new SegmentDump.Detail(deep || shown, shown, bare, maxBytes), payloads());
-        IndexDump indexes = new IndexDump(logs, out(), findings, verify, sanity);
+                logs, out(), problems, new SegmentDump.Detail(deep || shown, shown, bare, maxBytes), payloads());
+        IndexDump indexes = new IndexDump(logs, out(), problems, verify, sanity);
         for (String name : names()) {
             out().println("Dumping " + name);
             try {
                 dump(Path.of(name), segments, indexes);
             } catch (IOException e) {
-                findings.problem(Path.of(name), Launcher.sentence(e));
+                problems.reportUnreadable(Path.of(name), Launcher.errorMessage(e));
             }
         }
-        findings.printLists();
-        return findings.status();
+        problems.printLists();
+        return problems.status();
     }
 
     private PayloadText payloads() {
@@ -127,11 +127,11 @@ public final class DumpLogCommand extends Tool {
 
     private void refuseOtherDecoders() {
         if (clusterMetadata) {
-            throw new Failure(
+            throw new CommandException(
                     "--cluster-metadata-decoder: Odradek's metadata log is no partition and has a format of its own; kafka-metadata-quorum.sh describes the quorum");
         }
         if (transactions || remoteLogs || keyDecoder != null || valueDecoder != null) {
-            throw new Failure(
+            throw new CommandException(
                     "The decoders here are --offsets-decoder and --share-group-state-decoder; without them keys and values are shown as text");
         }
     }

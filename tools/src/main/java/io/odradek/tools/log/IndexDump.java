@@ -23,14 +23,14 @@ final class IndexDump {
 
     private final JournaledSegments segments;
     private final PrintWriter out;
-    private final Findings findings;
+    private final DumpProblems problems;
     private final boolean silent;
     private final boolean sanityOnly;
 
-    IndexDump(JournaledSegments segments, PrintWriter out, Findings findings, boolean silent, boolean sanityOnly) {
+    IndexDump(JournaledSegments segments, PrintWriter out, DumpProblems problems, boolean silent, boolean sanityOnly) {
         this.segments = segments;
         this.out = out;
-        this.findings = findings;
+        this.problems = problems;
         this.silent = silent;
         this.sanityOnly = sanityOnly;
     }
@@ -61,13 +61,13 @@ final class IndexDump {
                 }
                 Optional<RecordBatchView> batch = log.headerAt(entry.position());
                 if (batch.isEmpty()) {
-                    findings.problem(
+                    problems.reportUnreadable(
                             file,
                             "no batch begins at position %d, where offset %d should be"
                                     .formatted(entry.position(), entry.offset()));
                 } else if (batch.get().lastOffset() != entry.offset()) {
-                    findings.add(
-                            Findings.Kind.OFFSET,
+                    problems.add(
+                            DumpProblems.Kind.OFFSET,
                             file,
                             "Index offset: %d, log offset: %d"
                                     .formatted(entry.offset(), batch.get().lastOffset()));
@@ -92,7 +92,7 @@ final class IndexDump {
             return;
         }
         try (SegmentFile log = segments.open(log(file, SegmentFiles.TIME_INDEX))) {
-            TimeCheck check = new TimeCheck(log, findings, file);
+            TimeIndexVerifier check = new TimeIndexVerifier(log, problems, file);
             for (Time entry : entries) {
                 if (!silent) {
                     out.printf("timestamp: %d offset: %d%n", entry.timestamp(), entry.offset());

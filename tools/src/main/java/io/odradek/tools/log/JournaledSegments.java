@@ -6,7 +6,7 @@ import io.odradek.log.io.NioDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.JournalTicket;
 import io.odradek.log.segment.SegmentFiles;
-import io.odradek.log.segment.SoundScan;
+import io.odradek.log.segment.SegmentVerifier;
 import io.odradek.tools.overlay.OverlayDisk;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,7 +68,7 @@ final class JournaledSegments implements AutoCloseable {
 
     private int validBytes(Path segment, long base) throws IOException {
         try (DiskFile file = disk.open(segment, Disk.Mode.READ)) {
-            var scan = new SoundScan(file, 0, file.size(), base, Long.MAX_VALUE);
+            var scan = new SegmentVerifier(file, 0, file.size(), base, Long.MAX_VALUE);
             var _ = scan.run();
             return (int) scan.position();
         }

@@ -25,14 +25,14 @@ final class SegmentDump {
 
     private final JournaledSegments segments;
     private final PrintWriter out;
-    private final Findings findings;
+    private final DumpProblems problems;
     private final Detail detail;
     private final PayloadText payload;
 
-    SegmentDump(JournaledSegments segments, PrintWriter out, Findings findings, Detail detail, PayloadText payload) {
+    SegmentDump(JournaledSegments segments, PrintWriter out, DumpProblems problems, Detail detail, PayloadText payload) {
         this.segments = segments;
         this.out = out;
-        this.findings = findings;
+        this.problems = problems;
         this.detail = detail;
         this.payload = payload;
     }
@@ -48,7 +48,7 @@ final class SegmentDump {
                 next = dump(path, file, next, file.size());
             }
             if (next < end && end == size) {
-                tellOfDamage(path, file, next, size);
+                reportTrailingBytes(path, file, next, size);
             }
         }
     }
@@ -59,16 +59,16 @@ final class SegmentDump {
         long nextOffset = -1;
         while (scan.next()) {
             RecordBatchView header = scan.header();
-            boolean sound = file.isSound(scan.position(), scan.nextPosition());
-            out.println(BatchText.of(header, scan.position(), sound));
-            if (!sound) {
-                findings.problem(path, "the batch at position %d does not fit its checksum".formatted(scan.position()));
+            boolean crcValid = file.isCrcValid(scan.position(), scan.nextPosition());
+            out.println(BatchText.of(header, scan.position(), crcValid));
+            if (!crcValid) {
+                problems.reportUnreadable(path, "the batch at position %d does not fit its checksum".formatted(scan.position()));
             } else if (detail.records) {
                 showRecords(path, file.batch(scan.position(), scan.nextPosition()), scan.position());
             }
             if (detail.records) {
                 if (nextOffset >= 0 && header.baseOffset() != nextOffset) {
-                    findings.add(Findings.Kind.GAP, path, (nextOffset - 1) + " is followed by " + header.baseOffset());
+                    problems.add(DumpProblems.Kind.GAP, path, (nextOffset - 1) + " is followed by " + header.baseOffset());
                 }
                 nextOffset = header.nextOffset();
             }
@@ -89,11 +89,11 @@ final class SegmentDump {
                 }
             }
         } catch (MalformedRecordException e) {
-            findings.problem(path, "the batch at position %d cannot be read: %s".formatted(position, e.getMessage()));
+            problems.reportUnreadable(path, "the batch at position %d cannot be read: %s".formatted(position, e.getMessage()));
         }
     }
 
-    private void tellOfDamage(Path path, SegmentFile file, long position, long size) throws IOException {
+    private void reportTrailingBytes(Path path, SegmentFile file, long position, long size) throws IOException {
         int format = file.formatAt(position);
         if (format == 0 || format == 1) {
             throw new IOException(
@@ -101,7 +101,7 @@ final class SegmentDump {
                             .formatted(position, format));
         }
         out.printf("Found %d invalid bytes at the end of %s%n", size - position, path.getFileName());
-        findings.problem(
+        problems.reportUnreadable(
                 path,
                 "no whole batch begins at position %d, where %d bytes are left".formatted(position, size - position));
     }

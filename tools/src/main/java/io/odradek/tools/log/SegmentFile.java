@@ -4,7 +4,7 @@ import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.segment.HeaderScan;
-import io.odradek.log.segment.SoundScan;
+import io.odradek.log.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -36,8 +36,8 @@ final class SegmentFile implements AutoCloseable {
     }
 
     /** Whether a batch fits its checksum. Needs little memory, whatever its size. */
-    boolean isSound(long position, long end) throws IOException {
-        return new SoundScan(file, position, end, 0, Long.MAX_VALUE).next();
+    boolean isCrcValid(long position, long end) throws IOException {
+        return new SegmentVerifier(file, position, end, 0, Long.MAX_VALUE).next();
     }
 
     /** A whole batch in memory. */

@@ -46,14 +46,14 @@ public final class BroughtConfiguration extends ConfigurationFactory {
         String given = location == null ? given() : location.toString();
         Optional<Path> file = ConfigurationFile.path(given);
         if (file.isEmpty()) {
-            return asLog4jDoes(context, name, location);
+            return delegateToLog4j(context, name, location);
         }
         try {
-            Trial trial = Trial.of(() -> ConfigurationFile.read(context, file.get()));
-            trial.flaw().ifPresent(flaw -> say("The log configuration %s has a flaw: %s".formatted(file.get(), flaw)));
-            return trial.configuration();
+            VerifiedConfiguration verified = VerifiedConfiguration.of(() -> ConfigurationFile.read(context, file.get()));
+            verified.error().ifPresent(error -> warn("The log configuration %s has a flaw: %s".formatted(file.get(), error)));
+            return verified.configuration();
         } catch (IOException e) {
-            say("The log configuration %s cannot be used, and the built-in one serves: %s"
+            warn("The log configuration %s cannot be used, and the built-in one serves: %s"
                     .formatted(file.get(), e.getMessage()));
             return builtIn(context);
         }
@@ -70,7 +70,7 @@ public final class BroughtConfiguration extends ConfigurationFactory {
     }
 
     /** For what is not one file: several, or one on a web server. */
-    private static Configuration asLog4jDoes(LoggerContext context, String name, @Nullable URI location) {
+    private static Configuration delegateToLog4j(LoggerContext context, String name, @Nullable URI location) {
         resetConfigurationFactory();
         Configuration configuration = getInstance().getConfiguration(context, name, location);
         return configuration == null ? builtIn(context) : configuration;
@@ -80,16 +80,16 @@ public final class BroughtConfiguration extends ConfigurationFactory {
         String file = System.getProperty(BUILT_IN, "");
         if (!file.isEmpty()) {
             try {
-                return Trial.of(() -> ConfigurationFile.read(context, Path.of(file)))
+                return VerifiedConfiguration.of(() -> ConfigurationFile.read(context, Path.of(file)))
                         .configuration();
             } catch (IOException e) {
-                say("The log configuration %s cannot be used either: %s".formatted(file, e.getMessage()));
+                warn("The log configuration %s cannot be used either: %s".formatted(file, e.getMessage()));
             }
         }
-        return WarningsOnly.configuration();
+        return DefaultCommandLogging.configuration();
     }
 
-    private static void say(String sentence) {
-        System.err.println(sentence);
+    private static void warn(String message) {
+        System.err.println(message);
     }
 }

@@ -44,8 +44,8 @@ final class ConfigurationFile {
         if (path.startsWith("file:")) {
             path = path.substring("file:".length()).replaceFirst("^//+", "/").replace("%20", " ");
         }
-        boolean elsewhere = path.matches("[a-z]{2,}:.*") || path.contains(",");
-        return path.isEmpty() || elsewhere ? Optional.empty() : Optional.of(Path.of(path));
+        boolean notLocalFile = path.matches("[a-z]{2,}:.*") || path.contains(",");
+        return path.isEmpty() || notLocalFile ? Optional.empty() : Optional.of(Path.of(path));
     }
 
     /**
@@ -54,8 +54,8 @@ final class ConfigurationFile {
     static Configuration read(LoggerContext context, Path file) throws IOException {
         byte[] bytes = bytes(file);
         String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-        String ending = name.substring(name.lastIndexOf('.') + 1);
-        return switch (ending) {
+        String extension = name.substring(name.lastIndexOf('.') + 1);
+        return switch (extension) {
             case "yaml", "yml" -> read(new YamlConfigurationFactory(), context, file, utf8(bytes));
             case "json", "jsn" -> read(new JsonConfigurationFactory(), context, file, utf8(bytes));
             case "xml" -> {

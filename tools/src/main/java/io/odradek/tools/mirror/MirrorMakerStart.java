@@ -1,10 +1,10 @@
 package io.odradek.tools.mirror;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
-import io.odradek.tools.mirror.read.Side;
+import io.odradek.tools.mirror.read.MirrorCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "connect-mirror-maker.sh", description = "Runs Apache's MirrorMaker 2.")
 public final class MirrorMakerStart extends Tool {
-    private static final String PATIENCE_MS = "30000";
+    private static final String TIMEOUT_MS = "30000";
 
     @Parameters(paramLabel = "mm2.properties", description = "The configuration.")
     private Path file = Path.of("");
@@ -47,8 +47,8 @@ public final class MirrorMakerStart extends Tool {
     @Override
     public Integer call() throws IOException {
         var settings = new MirrorSettings(PropertyArguments.load(file));
-        settings.fault().ifPresent(fault -> {
-            throw new Failure(file + ": " + fault);
+        settings.validationError().ifPresent(error -> {
+            throw new CommandException(file + ": " + error);
         });
         require(settings.clusters().containsAll(targets), "--clusters takes names of " + settings.clusters());
         settings.warnings().forEach(warning -> err().println(file + ": " + warning));
@@ -62,15 +62,15 @@ public final class MirrorMakerStart extends Tool {
                 .distinct()
                 .toList()) {
             Properties client = settings.client(cluster);
-            client.put("request.timeout.ms", PATIENCE_MS);
-            client.put("default.api.timeout.ms", PATIENCE_MS);
-            try (var side = new Side("cluster " + cluster, client)) {
+            client.put("request.timeout.ms", TIMEOUT_MS);
+            client.put("default.api.timeout.ms", TIMEOUT_MS);
+            try (var side = new MirrorCluster("cluster " + cluster, client)) {
                 if (side.isOld()) {
                     err().printf("The brokers of %s are older than Kafka 2.4: MirrorMaker 3.9 is used.%n", side);
                     old = true;
                 }
                 topics.put(cluster, side.topics());
-            } catch (Failure e) {
+            } catch (CommandException e) {
                 // A slow answer must not let a flow slip past the check of its direction.
                 if (e.getCause() instanceof TimeoutException && flows.stream().anyMatch(settings::isResumable)) {
                     throw e;
@@ -81,7 +81,7 @@ public final class MirrorMakerStart extends Tool {
         }
         flows.stream()
                 .filter(flow -> settings.isResumable(flow) && !settings.flows().contains(flow.reverse()))
-                .forEach(flow -> checkTurn(flow, topics));
+                .forEach(flow -> checkReversal(flow, topics));
         MirrorSettings usable = old ? settings.withoutZstd() : settings;
         if (!usable.equals(settings)) {
             err().println("Records are compressed with gzip: brokers and consumers that old may lack zstd.");
@@ -92,12 +92,12 @@ public final class MirrorMakerStart extends Tool {
     }
 
     /** The first flow against the direction of an earlier one would append to each topic a copy of itself. */
-    private static void checkTurn(Flow flow, Map<String, Set<String>> topics) {
+    private static void checkReversal(MirrorFlow flow, Map<String, Set<String>> topics) {
         Set<String> onTarget = topics.get(flow.target());
-        boolean turns = topics.getOrDefault(flow.source(), Set.of())
+        boolean reverses = topics.getOrDefault(flow.source(), Set.of())
                 .contains(flow.reverse().offsetsTopic());
-        if (turns && onTarget != null && !onTarget.contains(flow.offsetsTopic())) {
-            throw new Failure(
+        if (reverses && onTarget != null && !onTarget.contains(flow.offsetsTopic())) {
+            throw new CommandException(
                     "%s would copy back all that %s has copied; first run kafka-switch-mirror.sh --resume-mirror '%s' --execute"
                             .formatted(flow, flow.reverse(), flow));
         }

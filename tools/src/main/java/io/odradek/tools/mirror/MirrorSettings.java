@@ -34,15 +34,15 @@ record MirrorSettings(Properties file) {
     }
 
     /** Those that are enabled. */
-    List<Flow> flows() {
+    List<MirrorFlow> flows() {
         return clusters().stream()
-                .flatMap(source -> clusters().stream().map(target -> new Flow(source, target)))
+                .flatMap(source -> clusters().stream().map(target -> new MirrorFlow(source, target)))
                 .filter(flow -> first(flow + ".enabled").equalsIgnoreCase("true"))
                 .toList();
     }
 
     /** Why MirrorMaker must not start so. */
-    Optional<String> fault() {
+    Optional<String> validationError() {
         if (clusters().size() < 2) {
             return Optional.of("clusters must name two clusters or more, such as: clusters = A, B");
         }
@@ -65,10 +65,10 @@ record MirrorSettings(Properties file) {
     List<String> warnings() {
         if (flows().isEmpty()) {
             return List.of("no flow is enabled, so no topic is copied; set %s.enabled = true"
-                    .formatted(new Flow(clusters().get(0), clusters().get(1))));
+                    .formatted(new MirrorFlow(clusters().get(0), clusters().get(1))));
         }
         return flows().stream()
-                .map(Flow::source)
+                .map(MirrorFlow::source)
                 .distinct()
                 .filter(source -> file.stringPropertyNames().stream()
                         .noneMatch(key -> key.endsWith("isolation.level") && key.startsWith(source)))
@@ -78,8 +78,8 @@ record MirrorSettings(Properties file) {
                 .toList();
     }
 
-    /** Whether it keeps the names of topics, and its progress where {@link Resumption} puts it. */
-    boolean isResumable(Flow flow) {
+    /** Whether it keeps the names of topics, and its progress where {@link MirrorResumption} puts it. */
+    boolean isResumable(MirrorFlow flow) {
         return keepsNames(flow)
                 && file.stringPropertyNames().stream().noneMatch(key -> key.endsWith("offset.storage.topic"));
     }
@@ -114,7 +114,7 @@ record MirrorSettings(Properties file) {
         // MirrorMaker takes "true " for false.
         file.forEach((key, value) -> all.put(
                 key, key.toString().endsWith("enabled") ? value.toString().strip() : value));
-        for (Flow flow : flows()) {
+        for (MirrorFlow flow : flows()) {
             if (of(flow, "raise.max.message.bytes.enabled").equalsIgnoreCase("true")) {
                 String key = flow.target() + ".producer.interceptor.classes";
                 all.setProperty(
@@ -126,11 +126,11 @@ record MirrorSettings(Properties file) {
         return bytes.toString(StandardCharsets.ISO_8859_1);
     }
 
-    private boolean keepsNames(Flow flow) {
+    private boolean keepsNames(MirrorFlow flow) {
         return of(flow, "replication.policy.class").endsWith(".IdentityReplicationPolicy");
     }
 
-    private String of(Flow flow, String key) {
+    private String of(MirrorFlow flow, String key) {
         String value = first(flow + "." + key, key);
         return value.isEmpty() && key.equals("topics") ? ".*" : value;
     }

@@ -2,9 +2,9 @@ package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
-import io.odradek.tools.mirror.compare.Finding;
-import io.odradek.tools.mirror.compare.Kind;
-import io.odradek.tools.mirror.read.Scope;
+import io.odradek.tools.mirror.compare.MirrorFinding;
+import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.read.ComparisonScope;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,7 +22,7 @@ public final class SwitchMirrorCommand extends Tool {
     private static final int REFUSED = 2;
 
     @Mixin
-    private TwoClusters clusters = new TwoClusters();
+    private MirrorClusterOptions clusters = new MirrorClusterOptions();
 
     @Option(names = "--execute", description = "Change the target. Without it, only say what would be done.")
     private boolean execute;
@@ -45,10 +45,10 @@ public final class SwitchMirrorCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        Scope scope = clusters.scope(Scope.Depth.ENDS);
-        Flow resumed = flow == null
+        ComparisonScope scope = clusters.scope(ComparisonScope.Depth.ENDS);
+        MirrorFlow resumed = flow == null
                 ? null
-                : Flow.parse(flow)
+                : MirrorFlow.parse(flow)
                         .orElseThrow(() -> usage(
                                 "--resume-mirror takes two of MirrorMaker's cluster names, in quotes: 'new->old'"));
         require(
@@ -57,26 +57,26 @@ public final class SwitchMirrorCommand extends Tool {
         return clusters.run(
                 getClass(),
                 arguments(),
-                (source, target) -> carryOut(
+                (source, target) -> apply(
                         resumed == null
-                                ? new Handover(source, target, scope, rewind)
-                                : new Resumption(source, target, scope, resumed)));
+                                ? new ClientCutover(source, target, scope, rewind)
+                                : new MirrorResumption(source, target, scope, resumed)));
     }
 
-    private int carryOut(Change change) {
-        List<Finding> obstacles = change.obstacles();
-        if (!obstacles.isEmpty()) {
-            Report.section(err(), "Nothing was changed, because of", obstacles);
-            obstacles.stream()
-                    .map(Finding::kind)
+    private int apply(SwitchOperation operation) {
+        List<MirrorFinding> blockers = operation.blockers();
+        if (!blockers.isEmpty()) {
+            VerificationReport.section(err(), "Nothing was changed, because of", blockers);
+            blockers.stream()
+                    .map(MirrorFinding::kind)
                     .distinct()
-                    .filter(kind -> kind.weight() == Kind.Weight.ALLOWABLE)
+                    .filter(kind -> kind.category() == FindingKind.Category.ALLOWABLE)
                     .forEach(kind -> err().printf("--allow %s accepts those of that kind.%n", kind));
             return REFUSED;
         }
-        change.describe(out());
+        operation.describe(out());
         if (execute) {
-            change.execute();
+            operation.execute();
         }
         out().printf("%n%s%n", execute ? "Done." : "Nothing was changed; --execute does it.");
         return 0;

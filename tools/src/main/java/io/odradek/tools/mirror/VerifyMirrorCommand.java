@@ -2,8 +2,8 @@ package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
-import io.odradek.tools.mirror.read.Scope;
-import io.odradek.tools.mirror.read.Survey;
+import io.odradek.tools.mirror.read.ComparisonScope;
+import io.odradek.tools.mirror.read.ClusterComparison;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         footer = "Exit status: 0 no difference, 2 differences, 1 not everything could be compared.")
 public final class VerifyMirrorCommand extends Tool {
     @Mixin
-    private TwoClusters clusters = new TwoClusters();
+    private MirrorClusterOptions clusters = new MirrorClusterOptions();
 
     @Option(
             names = "--same-offsets",
@@ -33,11 +33,11 @@ public final class VerifyMirrorCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        Scope scope = clusters.scope(sameOffsets ? Scope.Depth.OFFSETS : Scope.Depth.WHOLE);
+        ComparisonScope scope = clusters.scope(sameOffsets ? ComparisonScope.Depth.OFFSETS : ComparisonScope.Depth.WHOLE);
         return clusters.run(getClass(), arguments(), (source, target) -> {
-            var report = new Report(Survey.of(source, target, scope), scope);
+            var report = new VerificationReport(ClusterComparison.of(source, target, scope), scope);
             if (json) {
-                out().println(ReportJson.of(report, source, target));
+                out().println(VerificationReportJson.of(report, source, target));
             } else {
                 report.print(out());
             }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Directories cannot be renamed. Confined while it is changed; afterwards any thread may read it.
  */
 public final class OverlayDisk extends WrappedDisk implements Closeable {
-    private final Disk below;
+    private final Disk underlying;
 
     /** By directory, the files that were opened for writing, renamed, or deleted (empty). */
     private final Map<Path, Map<Path, Optional<OverlayFile>>> entries = new HashMap<>();
@@ -32,9 +32,9 @@ public final class OverlayDisk extends WrappedDisk implements Closeable {
     private final Set<Path> newDirectories = new HashSet<>();
     private @Nullable Path scratch;
 
-    public OverlayDisk(Disk below) {
-        super(below);
-        this.below = below;
+    public OverlayDisk(Disk underlying) {
+        super(underlying);
+        this.underlying = underlying;
     }
 
     /** Whether the file differs from the one of that name on the disk below. */
@@ -57,8 +57,8 @@ public final class OverlayDisk extends WrappedDisk implements Closeable {
 
     private OverlayFile existing(Path path) throws IOException {
         if (!isOverlaid(path)) {
-            try (DiskFile file = below.open(path, Disk.Mode.READ)) {
-                put(path, new OverlayFile(below, path, file.size(), this::newScratchFile));
+            try (DiskFile file = underlying.open(path, Disk.Mode.READ)) {
+                put(path, new OverlayFile(underlying, path, file.size(), this::newScratchFile));
             }
         }
         return overlaid(path).orElseThrow(() -> new NoSuchFileException(path.toString()));
@@ -74,22 +74,22 @@ public final class OverlayDisk extends WrappedDisk implements Closeable {
     @Override
     public DiskFile open(Path path, Disk.Mode mode) throws IOException {
         if (mode == Disk.Mode.READ && !isOverlaid(path)) {
-            return below.open(path, mode);
+            return underlying.open(path, mode);
         }
         if (mode == Disk.Mode.CREATE && !exists(path)) {
-            put(path, OverlayFile.empty(below, path, this::newScratchFile));
+            put(path, OverlayFile.empty(underlying, path, this::newScratchFile));
         }
         return existing(path);
     }
 
     @Override
     public boolean exists(Path path) throws IOException {
-        return isOverlaid(path) ? overlaid(path).isPresent() : newDirectories.contains(path) || below.exists(path);
+        return isOverlaid(path) ? overlaid(path).isPresent() : newDirectories.contains(path) || underlying.exists(path);
     }
 
     @Override
     public List<Path> list(Path directory) throws IOException {
-        Set<Path> all = new TreeSet<>(below.list(directory));
+        Set<Path> all = new TreeSet<>(underlying.list(directory));
         newDirectories.stream().filter(one -> directory.equals(one.getParent())).forEach(all::add);
         all.addAll(entries.getOrDefault(directory, Map.of()).keySet());
         return all.stream()
@@ -99,7 +99,7 @@ public final class OverlayDisk extends WrappedDisk implements Closeable {
 
     @Override
     public boolean isDirectory(Path path) throws IOException {
-        return !isOverlaid(path) && (newDirectories.contains(path) || below.isDirectory(path));
+        return !isOverlaid(path) && (newDirectories.contains(path) || underlying.isDirectory(path));
     }
 
     @Override
@@ -126,7 +126,7 @@ public final class OverlayDisk extends WrappedDisk implements Closeable {
 
     @Override
     public OptionalLong writtenMs(Path file) throws IOException {
-        return below.exists(file) ? below.writtenMs(file) : OptionalLong.empty();
+        return underlying.exists(file) ? underlying.writtenMs(file) : OptionalLong.empty();
     }
 
     @Override

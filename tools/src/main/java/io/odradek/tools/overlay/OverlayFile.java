@@ -19,13 +19,13 @@ final class OverlayFile implements DiskFile {
     private static final int CHUNK_BYTES = 64 << 10;
 
     /** Creates an empty temporary file. */
-    interface Scratch {
+    interface TempFileFactory {
         Path newFile() throws IOException;
     }
 
-    private final Disk below;
+    private final Disk underlying;
     private final Path original;
-    private final Scratch scratch;
+    private final TempFileFactory tempFiles;
 
     /** Sparse: the bytes from {@link #prefixBytes} on, at their own positions. */
     private @Nullable Path tail;
@@ -34,16 +34,16 @@ final class OverlayFile implements DiskFile {
     private long size;
     private boolean changed;
 
-    OverlayFile(Disk below, Path original, long size, Scratch scratch) {
-        this.below = below;
+    OverlayFile(Disk underlying, Path original, long size, TempFileFactory tempFiles) {
+        this.underlying = underlying;
         this.original = original;
         this.prefixBytes = size;
         this.size = size;
-        this.scratch = scratch;
+        this.tempFiles = tempFiles;
     }
 
-    static OverlayFile empty(Disk below, Path name, Scratch scratch) {
-        var file = new OverlayFile(below, name, 0, scratch);
+    static OverlayFile empty(Disk underlying, Path name, TempFileFactory tempFiles) {
+        var file = new OverlayFile(underlying, name, 0, tempFiles);
         file.changed = true;
         return file;
     }
@@ -54,7 +54,7 @@ final class OverlayFile implements DiskFile {
 
     private DiskFile openTail() throws IOException {
         if (tail == null) {
-            tail = scratch.newFile();
+            tail = tempFiles.newFile();
         }
         return SCRATCH_DISK.open(tail, Disk.Mode.READ_WRITE);
     }
@@ -64,9 +64,9 @@ final class OverlayFile implements DiskFile {
         long at = position;
         while (dst.hasRemaining() && at < size) {
             boolean inPrefix = at < prefixBytes;
-            int wanted = (int) Math.min(dst.remaining(), (inPrefix ? prefixBytes : size) - at);
-            try (DiskFile file = inPrefix ? below.open(original, Disk.Mode.READ) : openTail()) {
-                int read = file.read(dst.slice(dst.position(), wanted), at);
+            int length = (int) Math.min(dst.remaining(), (inPrefix ? prefixBytes : size) - at);
+            try (DiskFile file = inPrefix ? underlying.open(original, Disk.Mode.READ) : openTail()) {
+                int read = file.read(dst.slice(dst.position(), length), at);
                 if (read < 0) {
                     throw new EOFException(original + " shrank while it was read");
                 }

@@ -1,7 +1,7 @@
 package io.odradek.tools.partitions;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TextArgument;
 import io.odradek.tools.cli.Tool;
@@ -97,13 +97,13 @@ public final class LeaderElectionCommand extends Tool {
 
     private int report(ElectionType election, Map<TopicPartition, Optional<Throwable>> results) {
         SortedSet<TopicPartition> elected = new TreeSet<>(PartitionJson.ORDER);
-        SortedSet<TopicPartition> needless = new TreeSet<>(PartitionJson.ORDER);
+        SortedSet<TopicPartition> notNeeded = new TreeSet<>(PartitionJson.ORDER);
         SortedSet<TopicPartition> failed = new TreeSet<>(PartitionJson.ORDER);
         results.forEach((at, error) -> {
             if (error.isEmpty()) {
                 elected.add(at);
             } else if (error.get() instanceof ElectionNotNeededException) {
-                needless.add(at);
+                notNeeded.add(at);
             } else {
                 failed.add(at);
             }
@@ -113,8 +113,8 @@ public final class LeaderElectionCommand extends Tool {
                             "Successfully completed leader election (%s) for partitions %s%n",
                             election, PartitionJson.list(elected));
         }
-        if (!needless.isEmpty()) {
-            out().printf("Valid replica already elected for partitions %s%n", PartitionJson.list(needless));
+        if (!notNeeded.isEmpty()) {
+            out().printf("Valid replica already elected for partitions %s%n", PartitionJson.list(notNeeded));
         }
         for (TopicPartition at : failed) {
             Optional<Throwable> error = results.getOrDefault(at, Optional.empty());
@@ -123,7 +123,7 @@ public final class LeaderElectionCommand extends Tool {
                             election, at, error.map(Throwable::toString).orElse(""));
         }
         if (!failed.isEmpty()) {
-            throw new Failure(failed.size() + " replica(s) could not be elected");
+            throw new CommandException(failed.size() + " replica(s) could not be elected");
         }
         return 0;
     }

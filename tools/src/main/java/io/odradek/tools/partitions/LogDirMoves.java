@@ -1,6 +1,6 @@
 package io.odradek.tools.partitions;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ final class LogDirMoves {
     private static final Comparator<TopicPartitionReplica> ORDER = Comparator.comparing(TopicPartitionReplica::topic)
             .thenComparingInt(TopicPartitionReplica::partition)
             .thenComparingInt(TopicPartitionReplica::brokerId);
-    private static final long PAUSE_MS = 100;
+    private static final long RETRY_BACKOFF_MS = 100;
 
     private final Admin admin;
     private final PrintWriter out;
@@ -34,7 +34,7 @@ final class LogDirMoves {
 
     void throttle(Collection<TopicPartitionReplica> replicas, long bytesPerSecond)
             throws ExecutionException, InterruptedException {
-        new Throttles(admin)
+        new ReplicationThrottles(admin)
                 .setForLogDirs(
                         replicas.stream().map(TopicPartitionReplica::brokerId).toList(), bytesPerSecond);
         out.println("The replica-alter-dir throttle limit was set to %d B/s".formatted(bytesPerSecond));
@@ -48,45 +48,45 @@ final class LogDirMoves {
     /** Has each begin; those that a broker does not have yet as soon as it has. */
     void start(Map<TopicPartitionReplica, String> target, long timeoutMs)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartitionReplica, String> left = sorted(target);
+        Map<TopicPartitionReplica, String> remaining = sorted(target);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (!left.isEmpty()) {
-            Map<TopicPartitionReplica, String> begun = begin(left);
-            if (!begun.isEmpty()) {
+        while (!remaining.isEmpty()) {
+            Map<TopicPartitionReplica, String> started = tryStart(remaining);
+            if (!started.isEmpty()) {
                 out.println("Successfully started log directory move%s for: %s"
-                        .formatted(begun.size() == 1 ? "" : "s", join(begun.keySet())));
-                begun.keySet().forEach(left::remove);
+                        .formatted(started.size() == 1 ? "" : "s", join(started.keySet())));
+                started.keySet().forEach(remaining::remove);
             }
-            if (!left.isEmpty()) {
+            if (!remaining.isEmpty()) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new Failure("Timed out before log directory move%s could be started for: %s"
-                            .formatted(left.size() == 1 ? "" : "s", join(left.keySet())));
+                    throw new CommandException("Timed out before log directory move%s could be started for: %s"
+                            .formatted(remaining.size() == 1 ? "" : "s", join(remaining.keySet())));
                 }
-                Thread.sleep(PAUSE_MS);
+                Thread.sleep(RETRY_BACKOFF_MS);
             }
         }
     }
 
-    private Map<TopicPartitionReplica, String> begin(Map<TopicPartitionReplica, String> some)
+    private Map<TopicPartitionReplica, String> tryStart(Map<TopicPartitionReplica, String> moves)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartitionReplica, String> begun = new TreeMap<>(ORDER);
-        for (Map.Entry<TopicPartitionReplica, KafkaFuture<Void>> answer :
-                admin.alterReplicaLogDirs(some).values().entrySet()) {
+        Map<TopicPartitionReplica, String> started = new TreeMap<>(ORDER);
+        for (Map.Entry<TopicPartitionReplica, KafkaFuture<Void>> result :
+                admin.alterReplicaLogDirs(moves).values().entrySet()) {
             try {
-                answer.getValue().get();
-                begun.put(answer.getKey(), some.getOrDefault(answer.getKey(), ""));
+                result.getValue().get();
+                started.put(result.getKey(), moves.getOrDefault(result.getKey(), ""));
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof ReplicaNotAvailableException)) {
-                    throw new Failure("Failed to alter dir for %s: %s"
+                    throw new CommandException("Failed to alter dir for %s: %s"
                             .formatted(
-                                    answer.getKey(),
+                                    result.getKey(),
                                     e.getCause() == null
                                             ? e.getMessage()
                                             : e.getCause().getMessage()));
                 }
             }
         }
-        return begun;
+        return started;
     }
 
     /** Says where each is. */
@@ -120,9 +120,9 @@ final class LogDirMoves {
                         .formatted(at, replica.brokerId(), current, target);
     }
 
-    private static Map<TopicPartitionReplica, String> sorted(Map<TopicPartitionReplica, String> some) {
+    private static Map<TopicPartitionReplica, String> sorted(Map<TopicPartitionReplica, String> moves) {
         Map<TopicPartitionReplica, String> sorted = new TreeMap<>(ORDER);
-        sorted.putAll(some);
+        sorted.putAll(moves);
         return sorted;
     }
 

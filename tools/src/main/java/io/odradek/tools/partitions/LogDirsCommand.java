@@ -1,7 +1,7 @@
 package io.odradek.tools.partitions;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
@@ -62,7 +62,7 @@ public final class LogDirsCommand extends Tool {
             List<Integer> unknown =
                     brokers.stream().filter(id -> !known.contains(id)).toList();
             if (!unknown.isEmpty()) {
-                throw new Failure("The given brokers do not exist from --broker-list: %s. Current existent brokers: %s"
+                throw new CommandException("The given brokers do not exist from --broker-list: %s. Current existent brokers: %s"
                         .formatted(join(unknown), join(known)));
             }
             out().println("Querying brokers for log directories information");

@@ -1,6 +1,6 @@
 package io.odradek.tools.partitions;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,11 +31,11 @@ public final class PartitionJson {
      * Where each partition is to be: {@code {"version":1, "partitions":[{"topic":"t",
      * "partition":0, "replicas":[1,2], "log_dirs":["any","any"]}]}}.
      *
-     * @throws Failure naming what is missing or wrong
+     * @throws CommandException naming what is missing or wrong
      */
     static SortedMap<TopicPartition, List<Integer>> assignment(String json) {
         SortedMap<TopicPartition, List<Integer>> assignment = new TreeMap<>(ORDER);
-        Set<TopicPartition> twice = new TreeSet<>(ORDER);
+        Set<TopicPartition> duplicates = new TreeSet<>(ORDER);
         for (Map<?, ?> entry : entries(json, "partitions", true)) {
             TopicPartition partition = partition(entry);
             List<Integer> replicas = new ArrayList<>();
@@ -44,14 +44,14 @@ public final class PartitionJson {
             }
             logDirs(partition, entry, replicas);
             if (assignment.put(partition, replicas) != null) {
-                twice.add(partition);
+                duplicates.add(partition);
             }
         }
-        if (!twice.isEmpty()) {
-            throw new Failure("Partition reassignment contains duplicate topic partitions: " + join(twice));
+        if (!duplicates.isEmpty()) {
+            throw new CommandException("Partition reassignment contains duplicate topic partitions: " + join(duplicates));
         }
         if (assignment.isEmpty()) {
-            throw new Failure("Partition reassignment list cannot be empty");
+            throw new CommandException("Partition reassignment list cannot be empty");
         }
         assignment.forEach(PartitionJson::distinct);
         return assignment;
@@ -59,20 +59,20 @@ public final class PartitionJson {
 
     private static void distinct(TopicPartition partition, List<Integer> replicas) {
         Set<Integer> seen = new HashSet<>();
-        List<Integer> twice = replicas.stream()
+        List<Integer> duplicates = replicas.stream()
                 .filter(id -> !seen.add(id))
                 .distinct()
                 .sorted()
                 .toList();
         if (replicas.isEmpty()) {
-            throw new Failure("Partition replica list cannot be empty: " + partition);
+            throw new CommandException("Partition replica list cannot be empty: " + partition);
         }
-        if (!twice.isEmpty()) {
-            throw new Failure(
+        if (!duplicates.isEmpty()) {
+            throw new CommandException(
                     "Partition replica lists may not contain duplicate entries: %s contains multiple entries for %s"
                             .formatted(
                                     partition,
-                                    twice.stream().map(String::valueOf).collect(Collectors.joining(","))));
+                                    duplicates.stream().map(String::valueOf).collect(Collectors.joining(","))));
         }
     }
 
@@ -81,7 +81,7 @@ public final class PartitionJson {
             return;
         }
         if (dirs.size() != replicas.size()) {
-            throw new Failure("Size of replicas list %s is different from size of log dirs list %s for partition %s"
+            throw new CommandException("Size of replicas list %s is different from size of log dirs list %s for partition %s"
                     .formatted(replicas, dirs, partition));
         }
     }
@@ -114,10 +114,10 @@ public final class PartitionJson {
             topics.add(topic(entry));
         }
         Set<String> seen = new HashSet<>();
-        List<String> twice =
+        List<String> duplicates =
                 topics.stream().filter(t -> !seen.add(t)).distinct().toList();
-        if (!twice.isEmpty()) {
-            throw new Failure("List of topics to reassign contains duplicate entries: " + String.join(",", twice));
+        if (!duplicates.isEmpty()) {
+            throw new CommandException("List of topics to reassign contains duplicate entries: " + String.join(",", duplicates));
         }
         return topics;
     }
@@ -125,14 +125,14 @@ public final class PartitionJson {
     /** The partitions of {@code {"partitions":[{"topic":"t", "partition":0}]}}. */
     static SortedSet<TopicPartition> partitions(String json) {
         SortedSet<TopicPartition> partitions = new TreeSet<>(ORDER);
-        Set<TopicPartition> twice = new TreeSet<>(ORDER);
+        Set<TopicPartition> duplicates = new TreeSet<>(ORDER);
         for (Map<?, ?> entry : entries(json, "partitions", false)) {
             if (!partitions.add(partition(entry))) {
-                twice.add(partition(entry));
+                duplicates.add(partition(entry));
             }
         }
-        if (!twice.isEmpty()) {
-            throw new Failure("Replica election data contains duplicate partitions: [" + list(twice) + "]");
+        if (!duplicates.isEmpty()) {
+            throw new CommandException("Replica election data contains duplicate partitions: [" + list(duplicates) + "]");
         }
         return partitions;
     }
@@ -166,20 +166,20 @@ public final class PartitionJson {
         Object document;
         try {
             document = Json.parse(json);
-        } catch (Failure e) {
-            throw new Failure("Failed to parse the JSON: " + e.getMessage(), e);
+        } catch (CommandException e) {
+            throw new CommandException("Failed to parse the JSON: " + e.getMessage(), e);
         }
         if (!(document instanceof Map<?, ?> fields)) {
-            throw new Failure("The file is no JSON object");
+            throw new CommandException("The file is no JSON object");
         }
         Object version = fields.get("version");
         if (versioned && version != null && !version.equals(VERSION)) {
-            throw new Failure("Not supported version field value " + version);
+            throw new CommandException("Not supported version field value " + version);
         }
         List<Map<?, ?>> entries = new ArrayList<>();
         for (Object entry : list(fields, field)) {
             if (!(entry instanceof Map<?, ?> map)) {
-                throw new Failure("An entry of %s is no object: %s".formatted(field, Json.write(entry)));
+                throw new CommandException("An entry of %s is no object: %s".formatted(field, Json.write(entry)));
             }
             entries.add(map);
         }
@@ -194,20 +194,20 @@ public final class PartitionJson {
         if (entry.get("topic") instanceof String topic) {
             return topic;
         }
-        throw new Failure("An entry has no field \"topic\": " + Json.write(entry));
+        throw new CommandException("An entry has no field \"topic\": " + Json.write(entry));
     }
 
     private static List<?> list(Map<?, ?> fields, String name) {
         if (fields.get(name) instanceof List<?> list) {
             return list;
         }
-        throw new Failure("There is no list \"%s\" in %s".formatted(name, Json.write(fields)));
+        throw new CommandException("There is no list \"%s\" in %s".formatted(name, Json.write(fields)));
     }
 
     private static int integer(@Nullable Object value, String field) {
         if (value instanceof Long number && number == (long) number.intValue()) {
             return number.intValue();
         }
-        throw new Failure("Expected a whole number in \"%s\", found %s".formatted(field, Json.write(value)));
+        throw new CommandException("Expected a whole number in \"%s\", found %s".formatted(field, Json.write(value)));
     }
 }

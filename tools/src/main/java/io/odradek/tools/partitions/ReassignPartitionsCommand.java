@@ -1,7 +1,7 @@
 package io.odradek.tools.partitions;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TextArgument;
 import io.odradek.tools.cli.Tool;
@@ -106,9 +106,9 @@ public final class ReassignPartitionsCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        Optional<String> complaint = ReassignmentRules.complaint(this::isGiven);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = ReassignmentValidator.validationError(this::isGiven);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         Path plan = file;
         Path topics = topicsFile;
@@ -146,8 +146,8 @@ public final class ReassignPartitionsCommand extends Tool {
         if (rate != null && rate >= 0) {
             moves.throttle(target.keySet(), rate);
         }
-        Long patience = timeout;
-        moves.start(target, patience == null ? START_TIMEOUT_MS : patience);
+        Long timeoutMs = timeout;
+        moves.start(target, timeoutMs == null ? START_TIMEOUT_MS : timeoutMs);
     }
 
     private static List<Integer> ids(String text) {
@@ -156,14 +156,14 @@ public final class ReassignPartitionsCommand extends Tool {
             try {
                 ids.add(Integer.valueOf(id.strip()));
             } catch (NumberFormatException e) {
-                throw new Failure("--broker-list takes broker ids, not \"" + id + "\"", e);
+                throw new CommandException("--broker-list takes broker ids, not \"" + id + "\"", e);
             }
         }
         Set<Integer> seen = new HashSet<>();
-        List<Integer> twice =
+        List<Integer> duplicates =
                 ids.stream().filter(id -> !seen.add(id)).distinct().toList();
-        if (!twice.isEmpty()) {
-            throw new Failure("Broker list contains duplicate entries: " + twice);
+        if (!duplicates.isEmpty()) {
+            throw new CommandException("Broker list contains duplicate entries: " + duplicates);
         }
         return ids;
     }

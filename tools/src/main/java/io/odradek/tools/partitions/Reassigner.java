@@ -1,6 +1,6 @@
 package io.odradek.tools.partitions;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,11 +32,11 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 final class Reassigner {
     private final Admin admin;
     private final PrintWriter out;
-    private final Throttles throttles;
+    private final ReplicationThrottles throttles;
 
     Reassigner(Admin admin, PrintWriter out) {
         this.admin = admin;
-        this.throttles = new Throttles(admin);
+        this.throttles = new ReplicationThrottles(admin);
         this.out = out;
     }
 
@@ -75,7 +75,7 @@ final class Reassigner {
         Map<TopicPartition, PartitionReassignment> moving =
                 admin.listPartitionReassignments().reassignments().get();
         if (!additional && !moving.isEmpty()) {
-            throw new Failure(
+            throw new CommandException(
                     "Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one.");
         }
         requireKnown(
@@ -90,7 +90,7 @@ final class Reassigner {
         List<TopicPartition> unknown =
                 target.keySet().stream().filter(p -> !current.containsKey(p)).toList();
         if (!unknown.isEmpty()) {
-            throw new Failure("Unable to find partition: " + PartitionJson.join(unknown));
+            throw new CommandException("Unable to find partition: " + PartitionJson.join(unknown));
         }
         out.println("Current partition replica assignment");
         out.println();
@@ -143,18 +143,18 @@ final class Reassigner {
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, PartitionReassignment> moving =
                 admin.listPartitionReassignments().reassignments().get();
-        Map<TopicPartition, Optional<NewPartitionReassignment>> back = new HashMap<>();
-        partitions.stream().filter(moving::containsKey).forEach(partition -> back.put(partition, Optional.empty()));
-        Map<TopicPartition, Throwable> failed = back.isEmpty()
+        Map<TopicPartition, Optional<NewPartitionReassignment>> cancellations = new HashMap<>();
+        partitions.stream().filter(moving::containsKey).forEach(partition -> cancellations.put(partition, Optional.empty()));
+        Map<TopicPartition, Throwable> failed = cancellations.isEmpty()
                 ? Map.of()
-                : failures(admin.alterPartitionReassignments(back).values());
+                : failures(admin.alterPartitionReassignments(cancellations).values());
         // Who has arrived in the meantime cannot be called back.
         Map<TopicPartition, Throwable> real = new HashMap<>(failed);
         real.values().removeIf(e -> e instanceof NoReassignmentInProgressException);
         if (!real.isEmpty()) {
             throw failed("Error cancelling partition reassignment(s) for:", real);
         }
-        List<TopicPartition> cancelled = back.keySet().stream()
+        List<TopicPartition> cancelled = cancellations.keySet().stream()
                 .filter(p -> !failed.containsKey(p))
                 .sorted(PartitionJson.ORDER)
                 .toList();
@@ -165,10 +165,10 @@ final class Reassigner {
         }
     }
 
-    private static Failure failed(String what, Map<TopicPartition, Throwable> failed) {
+    private static CommandException failed(String what, Map<TopicPartition, Throwable> failed) {
         SortedMap<TopicPartition, Throwable> sorted = new TreeMap<>(PartitionJson.ORDER);
         sorted.putAll(failed);
-        return new Failure(sorted.entrySet().stream()
+        return new CommandException(sorted.entrySet().stream()
                 .map(e -> e.getKey() + ": " + e.getValue().getMessage())
                 .collect(Collectors.joining(System.lineSeparator(), what + System.lineSeparator(), "")));
     }
@@ -198,7 +198,7 @@ final class Reassigner {
         List<Integer> unknown =
                 used.stream().distinct().filter(id -> !known.contains(id)).toList();
         if (!unknown.isEmpty()) {
-            throw new Failure("Unknown broker id " + unknown.getFirst() + "; running are " + new TreeSet<>(known));
+            throw new CommandException("Unknown broker id " + unknown.getFirst() + "; running are " + new TreeSet<>(known));
         }
     }
 
@@ -226,7 +226,7 @@ final class Reassigner {
             }
         }
         if (mustExist && !missing.isEmpty()) {
-            throw new Failure("Topic %s not found".formatted(String.join(",", missing)));
+            throw new CommandException("Topic %s not found".formatted(String.join(",", missing)));
         }
         return placement;
     }

@@ -1,6 +1,6 @@
 package io.odradek.tools.partitions;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ final class ReassignmentPlan {
             int factor = factors.computeIfAbsent(
                     entry.getKey().topic(), _ -> entry.getValue().size());
             if (factor > ring.size()) {
-                throw new Failure("Replication factor: %d of topic %s is larger than available brokers: %d"
+                throw new CommandException("Replication factor: %d of topic %s is larger than available brokers: %d"
                         .formatted(factor, entry.getKey().topic(), ring.size()));
             }
             int round = next / ring.size();

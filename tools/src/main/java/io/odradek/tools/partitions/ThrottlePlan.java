@@ -47,15 +47,15 @@ public record ThrottlePlan(
     }
 
     private void add(TopicPartition partition, List<Integer> sources, List<Integer> goal) {
-        List<Integer> newcomers =
+        List<Integer> adding =
                 goal.stream().filter(id -> !sources.contains(id)).toList();
-        if (newcomers.isEmpty()) {
+        if (adding.isEmpty()) {
             return;
         }
         brokers.addAll(sources);
-        brokers.addAll(newcomers);
+        brokers.addAll(adding);
         add(leaders, partition, sources);
-        add(followers, partition, newcomers);
+        add(followers, partition, adding);
     }
 
     private static void add(Map<String, Set<String>> to, TopicPartition partition, List<Integer> replicas) {

@@ -1,6 +1,6 @@
 package io.odradek.tools.perf;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class ClientOptions {
         for (String argument : arguments) {
             // The parser takes whatever follows a property for one more, a mistyped option too.
             if (!argument.contains("=") || argument.startsWith("-")) {
-                throw new Failure("Invalid property: %s; one has the form key=value".formatted(argument));
+                throw new CommandException("Invalid property: %s; one has the form key=value".formatted(argument));
             }
         }
         return PropertyArguments.parse(arguments);

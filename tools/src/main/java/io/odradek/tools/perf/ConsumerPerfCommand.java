@@ -1,6 +1,6 @@
 package io.odradek.tools.perf;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
@@ -114,17 +114,17 @@ public final class ConsumerPerfCommand extends Tool {
         DateFormat format = format(dateFormat);
         Properties settings = settings();
         if (!hideHeader) {
-            out().println(detailed ? Progress.DETAILED_HEADER : Progress.HEADER);
+            out().println(detailed ? ConsumerProgress.DETAILED_HEADER : ConsumerProgress.HEADER);
         }
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            ConsumeLoop loop = new ConsumeLoop();
+            ConsumerPerfLoop loop = new ConsumerPerfLoop();
             if (topic != null) {
                 consumer.subscribe(List.of(topic), loop);
             } else {
                 consumer.subscribe(pattern(), loop);
             }
-            Progress end = loop.run(consumer, wanted, timeoutMs, intervalMs, (last, now) -> {
+            ConsumerProgress end = loop.run(consumer, wanted, timeoutMs, intervalMs, (last, now) -> {
                 if (detailed) {
                     out().println(now.detailedLine(last, format));
                 }
@@ -174,7 +174,7 @@ public final class ConsumerPerfCommand extends Tool {
         try {
             return new SimpleDateFormat(dateFormat, Locale.ROOT);
         } catch (IllegalArgumentException e) {
-            throw new Failure("--date-format %s: %s".formatted(dateFormat, e.getMessage()), e);
+            throw new CommandException("--date-format %s: %s".formatted(dateFormat, e.getMessage()), e);
         }
     }
 
@@ -182,7 +182,7 @@ public final class ConsumerPerfCommand extends Tool {
         try {
             return Pattern.compile(String.valueOf(include));
         } catch (PatternSyntaxException e) {
-            throw new Failure("%s is an invalid regex: %s".formatted(include, e.getDescription()), e);
+            throw new CommandException("%s is an invalid regex: %s".formatted(include, e.getDescription()), e);
         }
     }
 

@@ -84,7 +84,7 @@ public final class EndToEndLatencyCommand extends Tool {
                         consumerSettings(settings), new ByteArrayDeserializer(), new ByteArrayDeserializer());
                 var producer = new KafkaProducer<>(
                         producerSettings(settings), new ByteArraySerializer(), new ByteArraySerializer())) {
-            new RoundTrips(producer, consumer, samples).run(topic, records, out());
+            new EndToEndLatencyProbe(producer, consumer, samples).run(topic, records, out());
         }
         return 0;
     }

@@ -1,6 +1,6 @@
 package io.odradek.tools.perf;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -21,13 +21,13 @@ interface Payloads {
     static Payloads random(int size, RandomGenerator random) {
         byte[] value = new byte[size];
         return _ -> {
-            long dice = 0;
+            long bits = 0;
             for (int i = 0; i < size; i++) {
                 if (i % Long.BYTES == 0) {
-                    dice = random.nextLong();
+                    bits = random.nextLong();
                 }
-                value[i] = (byte) ('A' + (((dice & 0xFF) * LETTERS) >> Byte.SIZE));
-                dice >>>= Byte.SIZE;
+                value[i] = (byte) ('A' + (((bits & 0xFF) * LETTERS) >> Byte.SIZE));
+                bits >>>= Byte.SIZE;
             }
             return value;
         };
@@ -68,7 +68,7 @@ interface Payloads {
                     .map(part -> part.getBytes(StandardCharsets.UTF_8))
                     .toList();
         } catch (PatternSyntaxException e) {
-            throw new Failure(
+            throw new CommandException(
                     "--payload-delimiter %s is an invalid regex: %s".formatted(delimiter, e.getDescription()), e);
         }
     }

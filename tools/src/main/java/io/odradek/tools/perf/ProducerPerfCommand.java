@@ -1,6 +1,6 @@
 package io.odradek.tools.perf;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TextArgument;
 import io.odradek.tools.cli.Tool;
@@ -121,8 +121,8 @@ public final class ProducerPerfCommand extends Tool {
         Properties settings = settings();
         boolean transactional = settings.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         long lastsMs = transactionMs == null ? TRANSACTION_MS : transactionMs;
-        SendLoop loop =
-                new SendLoop(topic, records, new Flow(throughput), keys(), values(), transactional ? lastsMs : 0);
+        ProducerPerfLoop loop =
+                new ProducerPerfLoop(topic, records, new ThroughputThrottler(throughput), keys(), values(), transactional ? lastsMs : 0);
         if (warmup > 0) {
             out().printf(
                             "Warmup first %d records. Steady state results will print after the complete test summary.%n",
@@ -130,10 +130,10 @@ public final class ProducerPerfCommand extends Tool {
         }
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            SendReport report = new SendReport(
+            ProducerPerfStats report = new ProducerPerfStats(
                     out(), err(), intervalMs, warmup, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
             loop.run(producer, report);
-            if (report.hopeless()) {
+            if (report.hasOnlyFailures()) {
                 // What else it was given has the same fate.
                 producer.close(Duration.ZERO);
             }
@@ -218,11 +218,11 @@ public final class ProducerPerfCommand extends Tool {
         out().println("Reading payloads from: " + file.toAbsolutePath());
         String text = TextArgument.read(file);
         if (text.isEmpty()) {
-            throw new Failure("The payload file %s is empty".formatted(file));
+            throw new CommandException("The payload file %s is empty".formatted(file));
         }
         List<byte[]> payloads = Payloads.split(text, delimiter);
         if (payloads.isEmpty()) {
-            throw new Failure("The payload file %s has nothing but delimiters".formatted(file));
+            throw new CommandException("The payload file %s has nothing but delimiters".formatted(file));
         }
         out().println("Number of records read: " + payloads.size());
         return payloads;

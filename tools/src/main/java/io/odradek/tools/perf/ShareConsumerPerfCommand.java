@@ -59,7 +59,7 @@ public final class ShareConsumerPerfCommand extends Tool {
     private boolean detailed;
 
     @Option(names = "--show-consumer-stats", description = "Show at the end what each consumer has read.")
-    private boolean ofEach;
+    private boolean perConsumerStats;
 
     @Option(
             names = "--reporting-interval",
@@ -83,7 +83,7 @@ public final class ShareConsumerPerfCommand extends Tool {
     private @Nullable Path consumerConfig;
 
     /** What one consumer has come to. */
-    private record Reading(Progress end, List<String> metrics) {}
+    private record ConsumerResult(ConsumerProgress end, List<String> metrics) {}
 
     public static void main(String[] args) {
         Launcher.runAndExit(new ShareConsumerPerfCommand(), args);
@@ -95,20 +95,20 @@ public final class ShareConsumerPerfCommand extends Tool {
         DateFormat format = ConsumerPerfCommand.format(dateFormat);
         Properties settings = settings();
         if (!hideHeader) {
-            out().println(Progress.SHARE_HEADER);
+            out().println(ConsumerProgress.SHARE_HEADER);
         }
-        var loop = new ShareLoop(Math.max(records, messages), timeoutMs, intervalMs);
-        List<Future<Reading>> readings = new ArrayList<>();
+        var loop = new ShareConsumerPerfLoop(Math.max(records, messages), timeoutMs, intervalMs);
+        List<Future<ConsumerResult>> results = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
             IntStream.rangeClosed(1, threads)
-                    .forEach(number -> readings.add(pool.submit(() -> read(loop, settings, number))));
+                    .forEach(number -> results.add(pool.submit(() -> read(loop, settings, number))));
         }
-        Progress all = loop.start();
+        ConsumerProgress all = loop.start();
         for (int i = 0; i < threads; i++) {
-            Progress end = readings.get(i).get().end();
-            all = new Progress(
+            ConsumerProgress end = results.get(i).get().end();
+            all = new ConsumerProgress(
                     Math.max(all.atMs(), end.atMs()), all.bytes() + end.bytes(), all.records() + end.records(), 0);
-            if (ofEach) {
+            if (perConsumerStats) {
                 out().printf(
                                 "Share consumer %d having client id %s consumption metrics- %s%n",
                                 i + 1, clientId(settings, i + 1), end.shareLine(loop.start(), format));
@@ -118,13 +118,13 @@ public final class ShareConsumerPerfCommand extends Tool {
             out().printf(ConsumerPerfCommand.TOO_FEW, timeoutMs);
         }
         out().println(all.shareLine(loop.start(), format));
-        for (Future<Reading> reading : readings) {
-            reading.get().metrics().forEach(out()::println);
+        for (Future<ConsumerResult> result : results) {
+            result.get().metrics().forEach(out()::println);
         }
         return 0;
     }
 
-    private Reading read(ShareLoop loop, Properties common, int number) {
+    private ConsumerResult read(ShareConsumerPerfLoop loop, Properties common, int number) {
         DateFormat format = ConsumerPerfCommand.format(dateFormat);
         Properties settings = new Properties();
         settings.putAll(common);
@@ -132,14 +132,14 @@ public final class ShareConsumerPerfCommand extends Tool {
         try (var consumer =
                 new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(topic));
-            Progress end = loop.run(consumer, (last, now) -> {
+            ConsumerProgress end = loop.run(consumer, (last, now) -> {
                 if (detailed) {
                     out().println(now.shareLine(last, format) + " for share consumer " + number);
                 }
             });
             // Closing alone would hand the last records back to the group.
             consumer.commitSync();
-            return new Reading(
+            return new ConsumerResult(
                     end, printMetrics ? MetricsText.lines(consumer.metrics().values()) : List.of());
         }
     }

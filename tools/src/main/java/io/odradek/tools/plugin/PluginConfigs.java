@@ -23,7 +23,7 @@ final class PluginConfigs {
     }
 
     /** For authorizers and policies: every key, as text. */
-    Map<String, Object> ofNode() {
+    Map<String, Object> forNode() {
         return new HashMap<>(originals);
     }
 
@@ -31,7 +31,7 @@ final class PluginConfigs {
      * For callback handlers and principal builders: security keys have Apache Kafka's types and defaults, and this listener's
      * values override the general ones. All other keys are text.
      */
-    Map<String, Object> ofListener(String listener) {
+    Map<String, Object> forListener(String listener) {
         String prefix = prefix(listener);
         Map<String, String> relevant = new HashMap<>();
         originals.forEach((key, value) -> {

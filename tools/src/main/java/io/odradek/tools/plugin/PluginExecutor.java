@@ -38,7 +38,7 @@ final class PluginExecutor {
      * @param key the configuration key that names the plug-in
      */
     PluginExecutor(String key, String className, PluginLimits limits) {
-        this.name = Causes.line(key + "=" + className);
+        this.name = ExceptionText.line(key + "=" + className);
         this.limits = limits;
         var threads = Thread.ofPlatform()
                 .name("odradek-plugin-" + className.substring(className.lastIndexOf('.') + 1) + "-", 0)
@@ -91,7 +91,7 @@ final class PluginExecutor {
         };
         return submit(closing, CLOSE_TIMEOUT_MS)
                 .exceptionally(failure -> {
-                    LOG.warn("Failed to close the plug-in {}: {}", name, Causes.of(failure));
+                    LOG.warn("Failed to close the plug-in {}: {}", name, ExceptionText.of(failure));
                     return false;
                 })
                 .whenComplete((_, _) -> pool.shutdown());
@@ -127,9 +127,9 @@ final class PluginExecutor {
         return switch (failure) {
             case TimeoutException e
             when e.getMessage() == null -> "it did not return within %s=%d".formatted(timeoutKey, timeoutMs);
-            case PluginException e -> Causes.line(String.valueOf(e.getMessage()));
-            case NoClassDefFoundError e -> Causes.of(e) + "; add the jars that it depends on to libs/ or CLASSPATH";
-            default -> Causes.of(failure);
+            case PluginException e -> ExceptionText.line(String.valueOf(e.getMessage()));
+            case NoClassDefFoundError e -> ExceptionText.of(e) + "; add the jars that it depends on to libs/ or CLASSPATH";
+            default -> ExceptionText.of(failure);
         };
     }
 

@@ -91,9 +91,9 @@ public final class PluginHost implements Plugins {
     }
 
     private Optional<PrincipalBuilderAdapter> builderAdapter(String listener) {
-        String own = PluginConfigs.prefix(listener) + BUILDER;
-        return load(originals.containsKey(own) ? own : BUILDER, listener, (className, executor) -> {
-            var adapter = new PrincipalBuilderAdapter(className, listener, configs.ofListener(listener), executor);
+        String listenerKey = PluginConfigs.prefix(listener) + BUILDER;
+        return load(originals.containsKey(listenerKey) ? listenerKey : BUILDER, listener, (className, executor) -> {
+            var adapter = new PrincipalBuilderAdapter(className, listener, configs.forListener(listener), executor);
             return new Loaded<>(adapter, () -> {});
         });
     }
@@ -106,7 +106,7 @@ public final class PluginHost implements Plugins {
         return load(key, listener, (className, executor) -> {
             var handler = PluginClasses.create(className, AuthenticateCallbackHandler.class);
             var adapter = new SaslServerAdapter(mechanism, handler, executor);
-            handler.configure(configs.ofListener(listener), mechanism, jaas);
+            handler.configure(configs.forListener(listener), mechanism, jaas);
             return new Loaded<>(adapter, handler::close);
         });
     }
@@ -150,7 +150,7 @@ public final class PluginHost implements Plugins {
 
     /** Returns what closes the plug-in. One that is {@link Monitorable} gets its metrics published by JMX (KIP-877). */
     private AutoCloseable configure(Configurable plugin, AutoCloseable closer, String key) {
-        plugin.configure(configs.ofNode());
+        plugin.configure(configs.forNode());
         if (!(plugin instanceof Monitorable)) {
             return closer;
         }

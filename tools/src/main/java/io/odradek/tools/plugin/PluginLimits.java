@@ -15,11 +15,11 @@ record PluginLimits(int threads, int timeoutMs, int startTimeoutMs) {
                 positive(settings, START_TIMEOUT, 60_000));
     }
 
-    private static int positive(Map<String, String> settings, String key, int byDefault) {
-        String text = settings.getOrDefault(key, Integer.toString(byDefault)).strip();
+    private static int positive(Map<String, String> settings, String key, int defaultValue) {
+        String text = settings.getOrDefault(key, Integer.toString(defaultValue)).strip();
         if (!text.matches("\\+?0*[1-9]\\d{0,9}") || Long.parseLong(text) > Integer.MAX_VALUE) {
             throw new PluginException(
-                    "%s is '%s': it must be a whole number, 1 or more.".formatted(key, Causes.line(text)));
+                    "%s is '%s': it must be a whole number, 1 or more.".formatted(key, ExceptionText.line(text)));
         }
         return Integer.parseInt(text);
     }

@@ -66,7 +66,7 @@ final class PolicyAdapter<T> implements PolicyPlugin<T> {
             return Optional.empty();
         } catch (ApiException e) { // PolicyViolationException, or another one that is meant for the client.
             return Optional.of(
-                    Causes.line(Objects.requireNonNullElse(e.getMessage(), "The request violates the policy.")));
+                    ExceptionText.line(Objects.requireNonNullElse(e.getMessage(), "The request violates the policy.")));
         }
     }
 }

@@ -77,7 +77,7 @@ final class SaslServerAdapter implements SaslServerPlugin {
         private void observe(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
             for (Callback callback : callbacks) {
                 if (callback instanceof NameCallback name) {
-                    user = Causes.line(String.valueOf(name.getDefaultName()));
+                    user = ExceptionText.line(String.valueOf(name.getDefaultName()));
                 }
             }
             handler.handle(callbacks);
@@ -97,15 +97,15 @@ final class SaslServerAdapter implements SaslServerPlugin {
                 return server.isComplete() ? accepted(server, reply) : new Step.Challenge(reply);
             } catch (SaslAuthenticationException e) {
                 // By Apache Kafka's contract, the message of this exception alone may be shown to the client.
-                return refused(Causes.of(e), Objects.requireNonNullElse(e.getMessage(), invalidCredentials()));
+                return refused(ExceptionText.of(e), Objects.requireNonNullElse(e.getMessage(), invalidCredentials()));
             } catch (SaslException e) {
                 // The parsers quote a malformed message, which can contain a credential.
-                return refused(e.getCause() == null ? withoutQuotation(e) : Causes.of(e), invalidCredentials());
+                return refused(e.getCause() == null ? withoutQuotation(e) : ExceptionText.of(e), invalidCredentials());
             }
         }
 
         private static String withoutQuotation(SaslException e) {
-            return Causes.line(String.valueOf(e.getMessage())).replaceFirst("(format|match regex)\\b.*", "$1");
+            return ExceptionText.line(String.valueOf(e.getMessage())).replaceFirst("(format|match regex)\\b.*", "$1");
         }
 
         private Step accepted(SaslServer completed, ByteBuffer reply) {

@@ -1,6 +1,6 @@
 package io.odradek.tools.roll;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,44 +11,44 @@ import org.apache.kafka.common.TopicPartition;
 
 /** The restart of one node, from "safe to stop" to "leads again". */
 final class NodeRestart {
-    private static final int ELECTIONS_AT_ONCE = 200;
+    private static final int ELECTIONS_PER_REQUEST = 200;
 
-    private final Lookout lookout;
-    private final Member node;
-    private final Waiting waiting;
+    private final ClusterPoller poller;
+    private final RollNode node;
+    private final ConditionWaiter waiter;
     private boolean wasActive;
     private boolean wentDown;
     private long downAtMs = -1;
 
-    NodeRestart(Lookout lookout, Member node, Waiting waiting) {
-        this.lookout = lookout;
+    NodeRestart(ClusterPoller poller, RollNode node, ConditionWaiter waiter) {
+        this.poller = poller;
         this.node = node;
-        this.waiting = waiting;
+        this.waiter = waiter;
     }
 
     void awaitSafe(boolean downtimeAllowed) throws InterruptedException {
-        waiting.until(Duration.ZERO, () -> {
-            Snapshot now = lookout.look(true);
+        waiter.until(Duration.ZERO, () -> {
+            RollSnapshot now = poller.snapshot(true);
             wentDown = !now.isUp(node);
             wasActive = now.activeController() == node.id();
-            return now.obstacle(node)
-                    .or(() -> now.downtime(node).filter(_ -> !downtimeAllowed).map(why -> "more replicas, for " + why))
-                    .or(() -> lookout.doubt(now, node));
+            return now.blocker(node)
+                    .or(() -> now.downtime(node).filter(_ -> !downtimeAllowed).map(reason -> "more replicas, for " + reason))
+                    .or(() -> poller.unverified(now, node));
         });
     }
 
     /** Returns when the command has ended well and the node was seen down, in whichever order. */
     void restart(String command) throws InterruptedException {
-        try (var port = new PortWatch(node.host(), node.port())) {
-            waiting.say().accept("safe to stop; running the command");
+        try (var port = new PortMonitor(node.host(), node.port())) {
+            waiter.log().accept("safe to stop; running the command");
             Process process = start(command);
             try {
-                waiting.until(Duration.ZERO, () -> {
+                waiter.until(Duration.ZERO, () -> {
                     boolean running = process.isAlive();
                     if (!running && process.exitValue() != 0) {
-                        throw new Failure("the command ended with status " + process.exitValue());
+                        throw new CommandException("the command ended with status " + process.exitValue());
                     }
-                    wentDown = wentDown || port.sawClosed() || isMissed(port);
+                    wentDown = wentDown || port.sawClosed() || isReportedDown(port);
                     if (running) {
                         return Optional.of("the command to end");
                     }
@@ -56,21 +56,21 @@ final class NodeRestart {
                             ? Optional.empty()
                             : Optional.of("it to go down: the command has ended, but the node was not seen to stop");
                 });
-            } catch (Failure e) {
+            } catch (CommandException e) {
                 // It is not killed: it may be between stopping the node and starting it.
                 throw process.isAlive()
-                        ? new Failure(e.getMessage() + "; it still runs as process " + process.pid(), e)
+                        ? new CommandException(e.getMessage() + "; it still runs as process " + process.pid(), e)
                         : e;
             }
         }
     }
 
     /** The cluster's word, for ports behind a proxy or a firewall. */
-    private boolean isMissed(PortWatch port) {
+    private boolean isReportedDown(PortMonitor port) {
         if (node.broker()) {
-            return !lookout.isServing(node.id());
+            return !poller.isServing(node.id());
         }
-        Snapshot now = lookout.glance();
+        RollSnapshot now = poller.snapshotNodes();
         return !now.isUp(node) || (!port.isWatching() && wasActive && now.activeController() != node.id());
     }
 
@@ -84,27 +84,27 @@ final class NodeRestart {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new Failure("the command cannot be started: " + e.getMessage(), e);
+            throw new CommandException("the command cannot be started: " + e.getMessage(), e);
         }
     }
 
-    void awaitBack(Duration steady) throws InterruptedException {
-        waiting.until(steady, () -> {
-            if (node.broker() && !(lookout.isServing(node.id()) && lookout.answers(node.id()))) {
+    void awaitRecovery(Duration settleTime) throws InterruptedException {
+        waiter.until(settleTime, () -> {
+            if (node.broker() && !(poller.isServing(node.id()) && poller.responds(node.id()))) {
                 return Optional.of("it to start and answer at %s:%d".formatted(node.host(), node.port()));
             }
-            Snapshot now = lookout.look(false);
+            RollSnapshot now = poller.snapshot(false);
             if (downAtMs < 0) {
                 downAtMs = now.controllerNowMs();
             }
-            return now.lack(node, downAtMs).or(() -> giveBack(now.owed(node)));
+            return now.pendingRecovery(node, downAtMs).or(() -> electPreferred(now.preferredButNotLed(node)));
         });
     }
 
-    private Optional<String> giveBack(List<TopicPartition> owed) {
-        if (!owed.isEmpty()) {
-            lookout.electPreferred(owed.subList(0, Math.min(owed.size(), ELECTIONS_AT_ONCE)));
+    private Optional<String> electPreferred(List<TopicPartition> notLed) {
+        if (!notLed.isEmpty()) {
+            poller.electPreferred(notLed.subList(0, Math.min(notLed.size(), ELECTIONS_PER_REQUEST)));
         }
-        return Snapshot.some(owed).map(which -> "it to lead " + which + " again");
+        return RollSnapshot.summarize(notLed).map(partitionList -> "it to lead " + partitionList + " again");
     }
 }

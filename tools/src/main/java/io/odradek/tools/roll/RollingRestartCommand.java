@@ -1,9 +1,9 @@
 package io.odradek.tools.roll;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.cli.Table;
+import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.Tool;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,29 +94,29 @@ public final class RollingRestartCommand extends Tool {
                 "Say how a node is restarted, such as --command 'ssh \"$NODE_HOST\" sudo systemctl restart kafka', or give --dry-run.");
         require(timeoutSeconds >= 1, "--timeout-seconds must be 1 or more.");
         require(settleSeconds >= 0, "--settle-seconds must be 0 or more.");
-        Set<Integer> named = named();
+        Set<Integer> requestedIds = requestedIds();
         Properties client = cluster.properties();
         CLIENT_DEFAULTS.forEach(client::putIfAbsent);
         try (Admin admin = Admin.create(client)) {
-            var lookout = new Lookout(admin);
-            Snapshot now = lookout.look(true);
-            List<Member> chosen = now.order(chosen(now, named));
+            var poller = new ClusterPoller(admin);
+            RollSnapshot now = poller.snapshot(true);
+            List<RollNode> chosen = now.order(chosen(now, requestedIds));
             if (dryRun) {
-                Table.print(
+                TablePrinter.print(
                         out(),
                         List.of("NODE", "HOST", "ROLES", "NOW"),
-                        chosen.stream().map(n -> row(lookout, now, n)).toList());
-                lookout.tightening(now).lines().forEach(out()::println);
+                        chosen.stream().map(n -> row(poller, now, n)).toList());
+                poller.securityChanges(now).lines().forEach(out()::println);
             }
-            chosen.forEach(node -> admit(now, node));
+            chosen.forEach(node -> checkRestartable(now, node));
             if (!dryRun) {
-                roll(lookout, chosen);
+                roll(poller, chosen);
             }
         }
         return 0;
     }
 
-    private Set<Integer> named() {
+    private Set<Integer> requestedIds() {
         if (nodes == null) {
             return Set.of();
         }
@@ -128,34 +128,34 @@ public final class RollingRestartCommand extends Tool {
                 .collect(Collectors.toSet());
     }
 
-    private static List<Member> chosen(Snapshot now, Set<Integer> named) {
-        for (int id : named) {
+    private static List<RollNode> chosen(RollSnapshot now, Set<Integer> requestedIds) {
+        for (int id : requestedIds) {
             if (!now.members().containsKey(id)) {
-                throw new Failure("This cluster has no node %d: --nodes takes some of %s."
+                throw new CommandException("This cluster has no node %d: --nodes takes some of %s."
                         .formatted(id, ids(now.members().values())));
             }
         }
         return now.members().values().stream()
-                .filter(n -> named.isEmpty() || named.contains(n.id()))
+                .filter(n -> requestedIds.isEmpty() || requestedIds.contains(n.id()))
                 .toList();
     }
 
-    private void admit(Snapshot now, Member node) {
+    private void checkRestartable(RollSnapshot now, RollNode node) {
         if (nodes == null && !now.isUp(node)) {
-            throw new Failure(
+            throw new CommandException(
                     "Node %d is down, so nothing was restarted: start it, or say with --nodes which nodes the command is run for."
                             .formatted(node.id()));
         }
-        now.downtime(node).filter(_ -> !downtimeAllowed).ifPresent(why -> {
-            throw new Failure(
+        now.downtime(node).filter(_ -> !downtimeAllowed).ifPresent(reason -> {
+            throw new CommandException(
                     "Node %d cannot stop unnoticed, for %s, so nothing was restarted: add replicas, or give --allow-downtime."
-                            .formatted(node.id(), why));
+                            .formatted(node.id(), reason));
         });
     }
 
-    private static List<String> row(Lookout lookout, Snapshot now, Member node) {
-        String state = now.obstacle(node)
-                .or(() -> lookout.doubt(now, node))
+    private static List<String> row(ClusterPoller poller, RollSnapshot now, RollNode node) {
+        String state = now.blocker(node)
+                .or(() -> poller.unverified(now, node))
                 .map(what -> "would wait for " + what)
                 .or(() -> now.downtime(node))
                 .orElse(now.isUp(node) ? "safe to stop" : "down");
@@ -166,41 +166,41 @@ public final class RollingRestartCommand extends Tool {
                 state);
     }
 
-    private void roll(Lookout lookout, List<Member> chosen) throws InterruptedException {
-        long begun = System.nanoTime();
-        List<Member> left = new ArrayList<>(chosen);
-        while (!left.isEmpty()) {
-            Member node = next(lookout, left);
-            Consumer<String> say = text -> out().println("Node %d: %s.".formatted(node.id(), text));
-            var restart = new NodeRestart(lookout, node, new Waiting(Duration.ofSeconds(timeoutSeconds), say));
-            long nodeBegun = System.nanoTime();
+    private void roll(ClusterPoller poller, List<RollNode> chosen) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        List<RollNode> remaining = new ArrayList<>(chosen);
+        while (!remaining.isEmpty()) {
+            RollNode node = next(poller, remaining);
+            Consumer<String> log = text -> out().println("Node %d: %s.".formatted(node.id(), text));
+            var restart = new NodeRestart(poller, node, new ConditionWaiter(Duration.ofSeconds(timeoutSeconds), log));
+            long nodeStartNanos = System.nanoTime();
             try {
                 restart.awaitSafe(downtimeAllowed);
                 restart.restart(command);
-                restart.awaitBack(Duration.ofSeconds(settleSeconds));
-            } catch (Failure | KafkaException e) {
-                throw new Failure(
+                restart.awaitRecovery(Duration.ofSeconds(settleSeconds));
+            } catch (CommandException | KafkaException e) {
+                throw new CommandException(
                         "Stopped at node %d: %s; when that is mended, go on with --nodes %s"
-                                .formatted(node.id(), Launcher.sentence(e), ids(left)),
+                                .formatted(node.id(), Launcher.errorMessage(e), ids(remaining)),
                         e);
             }
-            left.remove(node);
-            say.accept("back and in sync after " + since(nodeBegun)
-                    + (left.isEmpty() ? "" : " (left: --nodes " + ids(left) + ")"));
+            remaining.remove(node);
+            log.accept("back and in sync after " + since(nodeStartNanos)
+                    + (remaining.isEmpty() ? "" : " (left: --nodes " + ids(remaining) + ")"));
         }
-        out().println("Restarted %d of %d nodes in %s.".formatted(chosen.size(), chosen.size(), since(begun)));
+        out().println("Restarted %d of %d nodes in %s.".formatted(chosen.size(), chosen.size(), since(startNanos)));
     }
 
     /** Asked anew each time, for another controller may have become the active one. */
-    private static Member next(Lookout lookout, List<Member> left) {
+    private static RollNode next(ClusterPoller poller, List<RollNode> remaining) {
         try {
-            return lookout.glance().order(left).getFirst();
+            return poller.snapshotNodes().order(remaining).getFirst();
         } catch (RetriableException _) {
-            return left.getFirst();
+            return remaining.getFirst();
         }
     }
 
-    private static String ids(Collection<Member> nodes) {
+    private static String ids(Collection<RollNode> nodes) {
         return nodes.stream().map(n -> Integer.toString(n.id())).collect(Collectors.joining(","));
     }
 

@@ -19,7 +19,7 @@ final class FeatureDependenciesCommand extends Tool {
 
     @Override
     public Integer call() {
-        Features.parse(features).forEach((name, level) -> out().println(Features.dependencies(name, level)));
+        FeatureCatalog.parse(features).forEach((name, level) -> out().println(FeatureCatalog.dependencies(name, level)));
         return 0;
     }
 }

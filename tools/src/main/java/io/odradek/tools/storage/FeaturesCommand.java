@@ -1,7 +1,7 @@
 package io.odradek.tools.storage;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.io.PrintWriter;
@@ -56,9 +56,9 @@ public final class FeaturesCommand extends Tool {
     }
 
     /** A level as people write it: metadata versions by their names. */
-    static String shown(String feature, int level) {
-        return feature.equals(Features.METADATA_VERSION) && level > 0
-                ? Features.metadataLevel(level).name()
+    static String displayLevel(String feature, int level) {
+        return feature.equals(FeatureCatalog.METADATA_VERSION) && level > 0
+                ? FeatureCatalog.metadataLevel(level).name()
                 : String.valueOf(level);
     }
 
@@ -81,9 +81,9 @@ public final class FeaturesCommand extends Tool {
                     out().printf(
                                     "Feature: %-42sSupportedMinVersion: %-17sSupportedMaxVersion: %-17sFinalizedVersionLevel: %-17sEpoch: %s%n",
                                     name,
-                                    shown(name, range.minVersion()),
-                                    shown(name, range.maxVersion()),
-                                    shown(name, now == null ? 0 : now.maxVersionLevel()),
+                                    displayLevel(name, range.minVersion()),
+                                    displayLevel(name, range.maxVersion()),
+                                    displayLevel(name, now == null ? 0 : now.maxVersionLevel()),
                                     epoch);
                 });
             }
@@ -110,7 +110,7 @@ public final class FeaturesCommand extends Tool {
                     .values();
             for (Map.Entry<String, Integer> entry : levels.entrySet()) {
                 String name = entry.getKey();
-                String level = shown(name, entry.getValue());
+                String level = displayLevel(name, entry.getValue());
                 boolean off = verb.equals("disable");
                 try {
                     KafkaFuture<Void> result = results.get(name);
@@ -121,16 +121,16 @@ public final class FeaturesCommand extends Tool {
                             + (off ? "." : " to " + level + "."));
                 } catch (ExecutionException e) {
                     failed++;
-                    String why =
+                    String reason =
                             e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
                     lines.add("%s not %s %s%s. %s"
-                            .formatted(dryRun ? "Can" : "Could", verb, name, off ? "" : " to " + level, why));
+                            .formatted(dryRun ? "Can" : "Could", verb, name, off ? "" : " to " + level, reason));
                 }
             }
         }
         lines.forEach(out::println);
         if (failed > 0) {
-            throw new Failure("%d out of %d operation(s) failed.".formatted(failed, levels.size()));
+            throw new CommandException("%d out of %d operation(s) failed.".formatted(failed, levels.size()));
         }
         return 0;
     }
@@ -143,7 +143,7 @@ public final class FeaturesCommand extends Tool {
         private FeaturesCommand parent;
 
         @Mixin
-        private final FeatureLevels levels = new FeatureLevels();
+        private final FeatureLevelOptions levels = new FeatureLevelOptions();
 
         @Option(names = "--dry-run", description = "Only say whether it could be done.")
         private boolean dryRun;
@@ -162,7 +162,7 @@ public final class FeaturesCommand extends Tool {
         private FeaturesCommand parent;
 
         @Mixin
-        private final FeatureLevels levels = new FeatureLevels();
+        private final FeatureLevelOptions levels = new FeatureLevelOptions();
 
         @Option(names = "--unsafe", description = "Even if metadata were lost; none is here.")
         private boolean unsafe;
@@ -202,7 +202,7 @@ public final class FeaturesCommand extends Tool {
         public Integer call() throws InterruptedException {
             return update(
                     parent,
-                    FeatureLevels.of(
+                    FeatureLevelOptions.of(
                             "disable", features.stream().map(f -> f + "=0").toList()),
                     unsafe ? UpgradeType.UNSAFE_DOWNGRADE : UpgradeType.SAFE_DOWNGRADE,
                     "disable",

@@ -4,7 +4,7 @@ import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.io.NioDisk;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -67,10 +67,10 @@ final class FormatCommand extends Tool {
     private final List<String> scram = new ArrayList<>();
 
     @ArgGroup(exclusive = true, multiplicity = "0..1")
-    private @Nullable Quorum quorum;
+    private @Nullable QuorumOptions quorum;
 
     /** How the controllers' quorum begins when controller.quorum.voters does not say it. */
-    static final class Quorum {
+    static final class QuorumOptions {
         @Option(
                 names = {"-s", "--standalone"},
                 required = true,
@@ -96,20 +96,20 @@ final class FormatCommand extends Tool {
         requireUsable(clusterId);
         InitialUsers users =
                 new InitialUsers(scram.stream().map(ScramUserOption::parse).toList());
-        Features.MetadataVersion version = metadataVersion();
-        NodeSettings settings = NodeSettings.load(config);
-        Formatter formatter = new Formatter(new NioDisk(), new SecureRandom(), out());
-        Formatter.Formatted others = newNode
-                ? Formatter.Formatted.MEAN_AN_OLD_NODE
-                : ignoreFormatted ? Formatter.Formatted.ARE_IGNORED : Formatter.Formatted.ARE_REFUSED;
+        FeatureCatalog.MetadataVersion version = metadataVersion();
+        StorageSettings settings = StorageSettings.load(config);
+        StorageFormatter formatter = new StorageFormatter(new NioDisk(), new SecureRandom(), out());
+        StorageFormatter.IfFormatted others = newNode
+                ? StorageFormatter.IfFormatted.FORMAT_NONE
+                : ignoreFormatted ? StorageFormatter.IfFormatted.FORMAT_OTHERS : StorageFormatter.IfFormatted.FAIL;
         formatter.format(
                 settings,
                 clusterId,
                 version.name(),
-                new Formatter.First(
-                        beginning(settings),
+                new StorageFormatter.InitialState(
+                        initialQuorum(settings),
                         users,
-                        new InitialFeatures(Features.initialLevels(version, Features.parse(features)))),
+                        new InitialFeatures(FeatureCatalog.initialLevels(version, FeatureCatalog.parse(features)))),
                 others);
         return 0;
     }
@@ -117,64 +117,64 @@ final class FormatCommand extends Tool {
     /** Any printable word is a cluster id, as for Apache Kafka; it is compared as text. */
     static void requireUsable(String clusterId) {
         if (!clusterId.matches("[\\x21-\\x7e&&[^\\\\]]+") || clusterId.startsWith("-")) {
-            throw new Failure(
+            throw new CommandException(
                     "The cluster id '%s' is not usable: it must be one word of ASCII letters, digits and signs; kafka-storage.sh random-uuid makes one"
                             .formatted(clusterId));
         }
     }
 
-    private Features.MetadataVersion metadataVersion() {
-        Map<String, Integer> levels = Features.parse(features);
-        Integer level = levels.get(Features.METADATA_VERSION);
+    private FeatureCatalog.MetadataVersion metadataVersion() {
+        Map<String, Integer> levels = FeatureCatalog.parse(features);
+        Integer level = levels.get(FeatureCatalog.METADATA_VERSION);
         if (level != null && release != null) {
-            throw new Failure("Use --release-version instead of --feature metadata.version=X to avoid ambiguity.");
+            throw new CommandException("Use --release-version instead of --feature metadata.version=X to avoid ambiguity.");
         }
-        Features.requireSupported(levels);
-        Features.MetadataVersion version = release == null ? Features.latest() : Features.version(release);
-        if (release != null || !Features.SELECTABLE.containsAll(levels.keySet())) {
+        FeatureCatalog.requireSupported(levels);
+        FeatureCatalog.MetadataVersion version = release == null ? FeatureCatalog.latest() : FeatureCatalog.version(release);
+        if (release != null || !FeatureCatalog.SELECTABLE.containsAll(levels.keySet())) {
             err().println(
                             "Note: the feature levels are valid, but only those of group.version, share.version, streams.version and transaction.version take effect.");
         }
-        return level == null ? version : Features.metadataLevel(level);
+        return level == null ? version : FeatureCatalog.metadataLevel(level);
     }
 
-    private Beginning beginning(NodeSettings settings) {
-        Quorum chosen = quorum;
+    private InitialQuorum initialQuorum(StorageSettings settings) {
+        QuorumOptions chosen = quorum;
         if (settings.staticVoters()) {
             if (chosen != null && !chosen.none) {
-                throw new Failure(
+                throw new CommandException(
                         "You cannot specify controller.quorum.voters and format the node with --initial-controllers or --standalone. If you want to use dynamic quorum, please remove controller.quorum.voters and specify controller.quorum.bootstrap.servers instead.");
             }
-            return new Beginning.Static();
+            return new InitialQuorum.Static();
         }
         if (chosen == null) {
-            return withoutChoice(settings);
+            return defaultQuorum(settings);
         }
         if (chosen.standalone) {
             if (!settings.isController()) {
-                throw new Failure("You can only use --standalone on a controller.");
+                throw new CommandException("You can only use --standalone on a controller.");
             }
-            return new Beginning.Standalone();
+            return new InitialQuorum.Standalone();
         }
         String controllers = chosen.controllers;
         if (controllers == null) {
-            return new Beginning.Static();
+            return new InitialQuorum.Static();
         }
         try {
-            return new Beginning.Given(InitialVoters.parse(controllers));
+            return new InitialQuorum.Listed(InitialVoters.parse(controllers));
         } catch (IllegalArgumentException e) {
-            throw new Failure("--initial-controllers: " + e.getMessage(), e);
+            throw new CommandException("--initial-controllers: " + e.getMessage(), e);
         }
     }
 
-    private static Beginning withoutChoice(NodeSettings settings) {
+    private static InitialQuorum defaultQuorum(StorageSettings settings) {
         if (!settings.isController()) {
-            return new Beginning.Static();
+            return new InitialQuorum.Static();
         }
         if (settings.isOnlyKnownController()) {
-            return new Beginning.Standalone();
+            return new InitialQuorum.Standalone();
         }
-        throw new Failure(
+        throw new CommandException(
                 "Because controller.quorum.voters is not set on this controller, you must specify one of the following: --standalone, --initial-controllers, or --no-initial-controllers.");
     }
 }

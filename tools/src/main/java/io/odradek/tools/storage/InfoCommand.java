@@ -34,7 +34,7 @@ final class InfoCommand extends Tool {
 
     @Override
     public Integer call() throws IOException {
-        NodeSettings settings = NodeSettings.load(config);
+        StorageSettings settings = StorageSettings.load(config);
         for (Path directory : settings.allDirectories().stream().sorted().toList()) {
             inspect(directory);
         }
@@ -66,7 +66,7 @@ final class InfoCommand extends Tool {
         }
     }
 
-    private void compare(NodeSettings settings) {
+    private void compare(StorageSettings settings) {
         if (metas.stream().map(MetaProperties::clusterId).distinct().count() > 1) {
             problems.add("Mismatched cluster IDs between storage directories.");
         }

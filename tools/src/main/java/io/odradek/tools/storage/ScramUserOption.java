@@ -1,7 +1,7 @@
 package io.odradek.tools.storage;
 
 import io.odradek.log.dir.InitialUsers;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HashMap;
@@ -28,16 +28,16 @@ final class ScramUserOption {
     static InitialUsers.User parse(String text) {
         Matcher whole = WHOLE.matcher(text.strip());
         if (!whole.matches()) {
-            throw new Failure(
+            throw new CommandException(
                     "--add-scram cannot be read: write SCRAM-SHA-256=[name=anna,password=secret], or SCRAM-SHA-512=[...]");
         }
         Map<String, String> parts = parts(whole.group(2));
         String name = parts.get("name");
         if (name == null || name.isEmpty()) {
-            throw new Failure("You must supply 'name' to add-scram");
+            throw new CommandException("You must supply 'name' to add-scram");
         }
         if (name.contains("\n")) {
-            throw new Failure("The 'name' of add-scram has more than one line");
+            throw new CommandException("The 'name' of add-scram has more than one line");
         }
         int iterations = iterations(parts.get("iterations"));
         ScramCredential credential = credential(ScramMechanism.forMechanismName(whole.group(1)), parts, iterations);
@@ -63,7 +63,7 @@ final class ScramUserOption {
         }
         if (at < text.length()) {
             // What it is may be secret.
-            throw new Failure(
+            throw new CommandException(
                     "--add-scram cannot be read from its %dth sign in the brackets on: write key=value, with a comma between two"
                             .formatted(at + 1));
         }
@@ -76,7 +76,7 @@ final class ScramUserOption {
         }
         int iterations = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
         if (iterations < ITERATIONS_MIN || iterations > ITERATIONS_MAX) {
-            throw new Failure("The 'iterations' value must be from %d to %d for add-scram"
+            throw new CommandException("The 'iterations' value must be from %d to %d for add-scram"
                     .formatted(ITERATIONS_MIN, ITERATIONS_MAX));
         }
         return iterations;
@@ -87,24 +87,24 @@ final class ScramUserOption {
         String salted = parts.get("saltedpassword");
         String salt = parts.get("salt");
         if ((password == null) == (salted == null)) {
-            throw new Failure("You must supply one of 'password' or 'saltedpassword' to add-scram");
+            throw new CommandException("You must supply one of 'password' or 'saltedpassword' to add-scram");
         }
         if (salted != null && salt == null) {
-            throw new Failure("You must supply 'salt' with 'saltedpassword' to add-scram");
+            throw new CommandException("You must supply 'salt' with 'saltedpassword' to add-scram");
         }
         try {
             ScramFormatter formatter = new ScramFormatter(mechanism);
-            byte[] grains = salt == null
+            byte[] saltBytes = salt == null
                     ? formatter.secureRandomBytes()
                     : Base64.getDecoder().decode(salt);
             byte[] key = salted == null
-                    ? formatter.saltedPassword(password, grains, iterations)
+                    ? formatter.saltedPassword(password, saltBytes, iterations)
                     : Base64.getDecoder().decode(salted);
-            return formatter.generateCredential(grains, key, iterations);
+            return formatter.generateCredential(saltBytes, key, iterations);
         } catch (IllegalArgumentException e) {
-            throw new Failure("'salt' and 'saltedpassword' of add-scram must be Base64", e);
+            throw new CommandException("'salt' and 'saltedpassword' of add-scram must be Base64", e);
         } catch (GeneralSecurityException e) {
-            throw new Failure(
+            throw new CommandException(
                     "This JDK lacks what %s needs: %s".formatted(mechanism.mechanismName(), e.getMessage()), e);
         }
     }

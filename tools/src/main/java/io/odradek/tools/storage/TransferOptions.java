@@ -1,10 +1,10 @@
 package io.odradek.tools.storage;
 
 import io.odradek.log.io.NioDisk;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.transfer.NewNode;
-import io.odradek.tools.transfer.Transfer;
+import io.odradek.tools.transfer.TargetNode;
+import io.odradek.tools.transfer.NodeTransfer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -70,21 +70,21 @@ final class TransferOptions {
     void run(boolean toApache, List<Path> described, @Nullable String clusterId, PrintWriter out)
             throws InterruptedException {
         if (Stream.of(survey, dryRun, commit).filter(given -> given).count() > 1) {
-            throw new Failure("--survey, --dry-run and --commit are steps of their own: give one at a time.");
+            throw new CommandException("--survey, --dry-run and --commit are steps of their own: give one at a time.");
         }
-        Transfer transfer = new Transfer(new NioDisk(), node(toApache), out);
+        NodeTransfer transfer = new NodeTransfer(new NioDisk(), node(toApache), out);
         try {
             if (commit) {
                 transfer.commit(acceptLoss);
             } else if (!survey) {
-                transfer.run(from, new Transfer.Cluster(inventories, nodes, described, clusterId), options());
+                transfer.run(from, new NodeTransfer.ClusterOptions(inventories, nodes, described, clusterId), options());
             } else if (inventories != null) {
                 transfer.survey(from, inventories);
             } else {
-                throw new Failure("--survey needs --inventories, the folder to write to.");
+                throw new CommandException("--survey needs --inventories, the folder to write to.");
             }
         } catch (IOException | ExecutionException e) {
-            throw new Failure(
+            throw new CommandException(
                     switch (Launcher.cause(e)) {
                         case AccessDeniedException denied ->
                             "User %s has no permission for %s: run this as the owner of the node's files."
@@ -94,14 +94,14 @@ final class TransferOptions {
                             "%s cannot be used (%s): check that path, and run this again."
                                     .formatted(
                                             failed.getFile(), failed.getClass().getSimpleName());
-                        case Throwable other -> Launcher.sentence(other);
+                        case Throwable other -> Launcher.errorMessage(other);
                     },
                     e);
         }
     }
 
-    private Set<Transfer.Option> options() {
-        return Arrays.stream(Transfer.Option.values())
+    private Set<NodeTransfer.Option> options() {
+        return Arrays.stream(NodeTransfer.Option.values())
                 .filter(option -> switch (option) {
                     case DRY_RUN -> dryRun;
                     case COPY -> copy;
@@ -110,14 +110,14 @@ final class TransferOptions {
                 .collect(Collectors.toSet());
     }
 
-    private NewNode node(boolean apache) {
-        NodeSettings settings = NodeSettings.load(config);
-        NewNode.Controller controller = settings.controllerEndpoint()
-                .map(at -> new NewNode.Controller(
+    private TargetNode node(boolean apache) {
+        StorageSettings settings = StorageSettings.load(config);
+        TargetNode.Controller controller = settings.controllerEndpoint()
+                .map(at -> new TargetNode.Controller(
                         settings.controllerListener(), at.host(), at.port(), !settings.staticVoters()))
                 .orElse(null);
 
-        return new NewNode(
+        return new TargetNode(
                 config,
                 settings.nodeId(),
                 settings.isBroker(),

@@ -17,11 +17,11 @@ final class VersionMappingCommand extends Tool {
 
     @Override
     public Integer call() {
-        Features.MetadataVersion version = release == null ? Features.latest() : Features.version(release);
+        FeatureCatalog.MetadataVersion version = release == null ? FeatureCatalog.latest() : FeatureCatalog.version(release);
         var out = out();
         out.printf(
-                "%s=%d (%s)%n", Features.METADATA_VERSION, version.level(), release == null ? version.name() : release);
-        Features.defaults(version).forEach(out::println);
+                "%s=%d (%s)%n", FeatureCatalog.METADATA_VERSION, version.level(), release == null ? version.name() : release);
+        FeatureCatalog.defaults(version).forEach(out::println);
         return 0;
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.tools.tokens;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.time.ZoneId;
@@ -85,9 +85,9 @@ public final class DelegationTokensCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        Optional<String> complaint = TokenRules.complaint(this::isGiven);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = TokenOptionValidator.validationError(this::isGiven);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         try (Admin admin = connection.connect()) {
             if (create) {
@@ -104,10 +104,10 @@ public final class DelegationTokensCommand extends Tool {
     }
 
     private void create(Admin admin) throws ExecutionException, InterruptedException {
-        List<KafkaPrincipal> others = principals(renewers);
-        var options = new CreateDelegationTokenOptions().renewers(others).maxLifetimeMs(lifetimeMs);
+        List<KafkaPrincipal> renewerPrincipals = principals(renewers);
+        var options = new CreateDelegationTokenOptions().renewers(renewerPrincipals).maxLifetimeMs(lifetimeMs);
         out().println("Calling create token operation with renewers :%s , max-life-time-period :%d"
-                .formatted(others, lifetimeMs));
+                .formatted(renewerPrincipals, lifetimeMs));
         principals(owners).stream().findFirst().ifPresent(options::owner);
         DelegationToken token =
                 admin.createDelegationToken(options).delegationToken().get();
@@ -118,13 +118,13 @@ public final class DelegationTokensCommand extends Tool {
     }
 
     private void describe(Admin admin) throws ExecutionException, InterruptedException {
-        List<KafkaPrincipal> whose = principals(owners);
+        List<KafkaPrincipal> ownerPrincipals = principals(owners);
         var options = new DescribeDelegationTokenOptions();
-        if (whose.isEmpty()) {
+        if (ownerPrincipals.isEmpty()) {
             out().println("Calling describe token operation for current user.");
         } else {
-            out().println("Calling describe token operation for owners: " + whose);
-            options.owners(whose);
+            out().println("Calling describe token operation for owners: " + ownerPrincipals);
+            options.owners(ownerPrincipals);
         }
         List<DelegationToken> tokens =
                 admin.describeDelegationToken(options).delegationTokens().get();
@@ -164,7 +164,7 @@ public final class DelegationTokensCommand extends Tool {
         try {
             return Base64.getDecoder().decode(hmac);
         } catch (IllegalArgumentException e) {
-            throw new Failure(e.getMessage() + " in --hmac: write it as --create and --describe show it", e);
+            throw new CommandException(e.getMessage() + " in --hmac: write it as --create and --describe show it", e);
         }
     }
 
@@ -175,7 +175,7 @@ public final class DelegationTokensCommand extends Tool {
     private static KafkaPrincipal principal(String text) {
         String[] parts = text.strip().split(":", 2);
         if (parts.length < 2) {
-            throw new Failure("expected a string in format principalType:principalName but got " + text.strip());
+            throw new CommandException("expected a string in format principalType:principalName but got " + text.strip());
         }
         return new KafkaPrincipal(parts[0], parts[1]);
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** For whom partitions without a leader wait, and what to do: a sentence for each reason. */
 final class MissingLeaders {
-    private static final int NAMED = 3;
-    private static final String GIVE_UP =
+    private static final int NAMED_PARTITIONS_MAX = 3;
+    private static final String UNCLEAN_ELECTION_HINT =
             "or give up what only they have: kafka-leader-election.sh --election-type unclean";
 
     /** Partitions by the brokers that are known to have all their records. */
@@ -41,16 +41,16 @@ final class MissingLeaders {
     /**
      * @param live the brokers that run
      */
-    List<String> sentences(Set<Integer> live) {
+    List<String> messages(Set<Integer> live) {
         return waiting.entrySet().stream()
-                .map(one -> sentence(one.getValue(), one.getKey(), live))
+                .map(one -> message(one.getValue(), one.getKey(), live))
                 .toList();
     }
 
-    private static String sentence(List<String> partitions, List<Integer> holders, Set<Integer> live) {
-        String who = names(partitions) + (partitions.size() == 1 ? " has" : " have") + " no leader";
+    private static String message(List<String> partitions, List<Integer> holders, Set<Integer> live) {
+        String subject = names(partitions) + (partitions.size() == 1 ? " has" : " have") + " no leader";
         if (holders.isEmpty()) {
-            return who
+            return subject
                     + ": none of the replicas is known to have all records. Start the brokers that are"
                     + " down, or elect the best that is left: kafka-leader-election.sh"
                     + " --election-type unclean";
@@ -58,13 +58,13 @@ final class MissingLeaders {
         List<Integer> down = holders.stream().filter(id -> !live.contains(id)).toList();
         return down.isEmpty()
                 ? "%s: the log directory in which broker %s had all records is not there, or is older now, or the replica is damaged (see its server.log). Bring that disk back, start the other replicas, %s"
-                        .formatted(who, join(holders), GIVE_UP)
-                : "%s: broker %s had all records and is not running. Start it, %s".formatted(who, join(down), GIVE_UP);
+                        .formatted(subject, join(holders), UNCLEAN_ELECTION_HINT)
+                : "%s: broker %s had all records and is not running. Start it, %s".formatted(subject, join(down), UNCLEAN_ELECTION_HINT);
     }
 
     private static String names(List<String> partitions) {
-        String first = partitions.stream().limit(NAMED).collect(Collectors.joining(", "));
-        return partitions.size() > NAMED ? "%s and %d more".formatted(first, partitions.size() - NAMED) : first;
+        String first = partitions.stream().limit(NAMED_PARTITIONS_MAX).collect(Collectors.joining(", "));
+        return partitions.size() > NAMED_PARTITIONS_MAX ? "%s and %d more".formatted(first, partitions.size() - NAMED_PARTITIONS_MAX) : first;
     }
 
     private static String join(List<Integer> ids) {

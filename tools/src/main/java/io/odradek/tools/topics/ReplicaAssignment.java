@@ -1,6 +1,6 @@
 package io.odradek.tools.topics;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,12 +23,12 @@ final class ReplicaAssignment {
             List<Integer> replicas = brokers(brokers);
             Set<Integer> repeated = repeated(replicas);
             if (!repeated.isEmpty()) {
-                throw new Failure("Partition replica lists may not contain duplicate entries: "
+                throw new CommandException("Partition replica lists may not contain duplicate entries: "
                         + repeated.stream().map(String::valueOf).collect(Collectors.joining(", ")));
             }
             partitions.put(partition, replicas);
             if (replicas.size() != factor) {
-                throw new Failure("Partition %d has different replication factor: %s".formatted(partition, replicas));
+                throw new CommandException("Partition %d has different replication factor: %s".formatted(partition, replicas));
             }
         }
         return partitions;
@@ -40,7 +40,7 @@ final class ReplicaAssignment {
             try {
                 replicas.add(Integer.parseInt(id.strip()));
             } catch (NumberFormatException e) {
-                throw new Failure(
+                throw new CommandException(
                         "'%s' in the replica assignment is not a broker id; write 1:2,2:3 to put partition 0 on brokers 1 and 2"
                                 .formatted(id),
                         e);

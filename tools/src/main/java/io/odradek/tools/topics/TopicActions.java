@@ -1,6 +1,6 @@
 package io.odradek.tools.topics;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TopicPattern;
 import java.io.PrintWriter;
@@ -63,11 +63,11 @@ final class TopicActions {
     private static NewTopic newTopic(Creation creation) {
         Integer partitions = creation.partitions();
         if (partitions != null && partitions < 1) {
-            throw new Failure("The partitions must be greater than 0");
+            throw new CommandException("The partitions must be greater than 0");
         }
         Integer factor = creation.replicationFactor();
         if (factor != null && (factor < 1 || factor > REPLICATION_FACTOR_MAX)) {
-            throw new Failure(
+            throw new CommandException(
                     "The replication factor must be between 1 and %d inclusive".formatted(REPLICATION_FACTOR_MAX));
         }
         Map<String, String> configs = new TreeMap<>();
@@ -126,7 +126,7 @@ final class TopicActions {
     List<String> existing(String expression, TopicPattern pattern, boolean ifExists) throws Exception {
         List<String> topics = pattern.filter(names());
         if (topics.isEmpty() && !ifExists) {
-            throw new Failure("Topic '%s' does not exist as expected".formatted(expression));
+            throw new CommandException("Topic '%s' does not exist as expected".formatted(expression));
         }
         return topics;
     }

@@ -65,7 +65,7 @@ final class TopicDescriber {
         }
         if (!missing.isEmpty()) {
             out.flush();
-            missing.sentences(liveBrokers()).forEach(notes::println);
+            missing.messages(liveBrokers()).forEach(notes::println);
         }
     }
 
@@ -107,7 +107,7 @@ final class TopicDescriber {
         if (report.onlyOverridden() && overrides.isEmpty()) {
             return;
         }
-        if (!report.picksPartitions()) {
+        if (!report.filtersPartitions()) {
             out.println(TopicText.topic(topic, replicationFactor(topic, moving), overrides));
         }
         if (report.onlyOverridden()) {

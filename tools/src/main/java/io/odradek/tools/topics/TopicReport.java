@@ -13,7 +13,7 @@ record TopicReport(
         boolean onlyOverridden, boolean underReplicated, boolean underMinIsr, boolean atMinIsr, boolean unavailable) {
 
     /** Whether partitions are picked; then no topic lines are shown. */
-    boolean picksPartitions() {
+    boolean filtersPartitions() {
         return underReplicated || underMinIsr || atMinIsr || unavailable;
     }
 
@@ -25,7 +25,7 @@ record TopicReport(
      */
     boolean shows(
             TopicPartitionInfo info, @Nullable PartitionReassignment moving, int minIsr, Set<Integer> liveBrokers) {
-        if (!picksPartitions()) {
+        if (!filtersPartitions()) {
             return true;
         }
         int isr = info.isr().size();

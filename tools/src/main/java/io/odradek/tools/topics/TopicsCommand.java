@@ -1,7 +1,7 @@
 package io.odradek.tools.topics;
 
 import io.odradek.tools.cli.AdminConnection;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
@@ -121,9 +121,9 @@ public final class TopicsCommand extends Tool {
 
     @Override
     public Integer call() {
-        Optional<String> complaint = TopicsRules.complaint(this::isGiven);
-        if (complaint.isPresent()) {
-            throw usage(complaint.get());
+        Optional<String> validationError = TopicsOptionValidator.validationError(this::isGiven);
+        if (validationError.isPresent()) {
+            throw usage(validationError.get());
         }
         if (!deletedConfigs.isEmpty()) {
             err().println(
@@ -151,7 +151,7 @@ public final class TopicsCommand extends Tool {
             }
             return 0;
         } catch (Exception e) {
-            out().println("Error while executing topic command : " + Launcher.sentence(e));
+            out().println("Error while executing topic command : " + Launcher.errorMessage(e));
             return 1;
         }
     }
@@ -160,7 +160,7 @@ public final class TopicsCommand extends Tool {
         Properties settings = new Properties();
         for (String config : configs) {
             if (!config.contains("=")) {
-                throw new Failure(
+                throw new CommandException(
                         "requirement failed: Invalid topic config: all configs to be added must be in the format \"key=val\".");
             }
             settings.putAll(PropertyArguments.parse(List.of(config)));
@@ -186,7 +186,7 @@ public final class TopicsCommand extends Tool {
                 .map(TopicListing::name)
                 .toList();
         if (names.isEmpty() && !ifExists) {
-            throw new Failure("TopicId '%s' does not exist as expected".formatted(topicId));
+            throw new CommandException("TopicId '%s' does not exist as expected".formatted(topicId));
         }
         return names;
     }

@@ -1,6 +1,6 @@
 package io.odradek.tools.transactions;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Tool;
 import java.util.List;
 import java.util.OptionalLong;
@@ -44,22 +44,22 @@ final class AbortCommand extends Tool {
 
     @Override
     public Integer call() throws InterruptedException {
-        TopicPartition where = new TopicPartition(topic, partition);
+        TopicPartition topicPartition = new TopicPartition(topic, partition);
         if (startOffset != null) {
             try (TransactionClient client = parent.connect()) {
-                client.abort(startingAt(startOffset, where, client.producers(where, null)));
+                client.abort(startingAt(startOffset, topicPartition, client.producers(topicPartition, null)));
             }
         } else {
-            AbortTransactionSpec named = named(where);
+            AbortTransactionSpec named = named(topicPartition);
             try (TransactionClient client = parent.connect()) {
-                client.requirePartition(where, null);
+                client.requirePartition(topicPartition, null);
                 client.abort(named);
             }
         }
         return 0;
     }
 
-    private AbortTransactionSpec named(TopicPartition where) {
+    private AbortTransactionSpec named(TopicPartition topicPartition) {
         if (producerId == null) {
             throw usage(
                     "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)");
@@ -70,20 +70,20 @@ final class AbortCommand extends Tool {
         if (coordinatorEpoch == null) {
             throw usage("Missing required argument --coordinator-epoch");
         }
-        return new AbortTransactionSpec(where, producerId, producerEpoch, coordinatorEpoch);
+        return new AbortTransactionSpec(topicPartition, producerId, producerEpoch, coordinatorEpoch);
     }
 
     /** The transaction that one of {@code producers} began at {@code offset}. Pure. */
-    static AbortTransactionSpec startingAt(long offset, TopicPartition where, List<ProducerState> producers) {
+    static AbortTransactionSpec startingAt(long offset, TopicPartition topicPartition, List<ProducerState> producers) {
         ProducerState producer = producers.stream()
                 .filter(each -> each.currentTransactionStartOffset().equals(OptionalLong.of(offset)))
                 .findFirst()
                 .orElseThrow(
-                        () -> new Failure("Could not find any open transactions starting at offset %d on partition %s"
-                                .formatted(offset, where)));
+                        () -> new CommandException("Could not find any open transactions starting at offset %d on partition %s"
+                                .formatted(offset, topicPartition)));
         // Without an epoch no coordinator has ended anything of this producer's yet, so the lowest will do.
         return new AbortTransactionSpec(
-                where,
+                topicPartition,
                 producer.producerId(),
                 (short) producer.producerEpoch(),
                 producer.coordinatorEpoch().orElse(0));

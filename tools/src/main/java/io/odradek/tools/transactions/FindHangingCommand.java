@@ -1,7 +1,7 @@
 package io.odradek.tools.transactions;
 
-import io.odradek.tools.cli.Failure;
-import io.odradek.tools.cli.Table;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.Tool;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -58,9 +58,9 @@ final class FindHangingCommand extends Tool {
                     .filter(found -> found.hangs(known))
                     .map(found -> TransactionText.hanging(found, nowMs))
                     .toList();
-            Table.print(out(), TransactionText.HANGING, rows);
+            TablePrinter.print(out(), TransactionText.HANGING, rows);
             if (!scope.leaderless().isEmpty()) {
-                throw new Failure("Left out, for they have no leader: "
+                throw new CommandException("Left out, for they have no leader: "
                         + scope.leaderless().stream()
                                 .map(TopicPartition::toString)
                                 .collect(Collectors.joining(", ")));

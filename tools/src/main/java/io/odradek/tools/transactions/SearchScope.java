@@ -41,7 +41,7 @@ record SearchScope(List<TopicPartition> partitions, List<TopicPartition> leaderl
     }
 
     /** Why the leader, or the replica on {@code brokerId}, cannot be asked; empty when it can. */
-    static Optional<String> complaint(TopicDescription topic, int partition, @Nullable Integer brokerId) {
+    static Optional<String> validationError(TopicDescription topic, int partition, @Nullable Integer brokerId) {
         Optional<TopicPartitionInfo> found = topic.partitions().stream()
                 .filter(info -> info.partition() == partition)
                 .findFirst();

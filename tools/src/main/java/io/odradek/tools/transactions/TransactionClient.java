@@ -1,6 +1,6 @@
 package io.odradek.tools.transactions;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,7 +33,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands ask and tell the brokers. Whatever fails is a {@link Failure} that says what it
+ * What the commands ask and tell the brokers. Whatever fails is a {@link CommandException} that says what it
  * was for. Partitions are looked up before anybody is asked about them, for the client library
  * would ask for a minute about one that is not there.
  */
@@ -41,7 +41,7 @@ record TransactionClient(Admin admin) implements AutoCloseable {
 
     /** The transactional ids that each broker coordinates. */
     Map<Integer, Collection<TransactionListing>> list(ListTransactionsOptions options) throws InterruptedException {
-        return answer("list transactions", admin.listTransactions(options).allByBrokerId());
+        return await("list transactions", admin.listTransactions(options).allByBrokerId());
     }
 
     /** The transaction of {@code id}; empty when the coordinator does not know the id. */
@@ -49,10 +49,10 @@ record TransactionClient(Admin admin) implements AutoCloseable {
         return find(id, admin.describeTransactions(List.of(id)));
     }
 
-    private static Optional<TransactionDescription> find(String id, DescribeTransactionsResult answers)
+    private static Optional<TransactionDescription> find(String id, DescribeTransactionsResult results)
             throws InterruptedException {
         try {
-            return Optional.of(answers.description(id).get());
+            return Optional.of(results.description(id).get());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TransactionalIdNotFoundException) {
                 return Optional.empty();
@@ -62,7 +62,7 @@ record TransactionClient(Admin admin) implements AutoCloseable {
     }
 
     TransactionDescription describe(String id) throws InterruptedException {
-        return find(id).orElseThrow(() -> new Failure(
+        return find(id).orElseThrow(() -> new CommandException(
                 "The coordinator does not know transactional id `%s`; kafka-transactions.sh list shows those there are"
                         .formatted(id)));
     }
@@ -70,7 +70,7 @@ record TransactionClient(Admin admin) implements AutoCloseable {
     /**
      * The transactions of producers, by their ids; those that no coordinator knows are left out.
      *
-     * @throws Failure when a coordinator is away, which may know more
+     * @throws CommandException when a coordinator is away, which may know more
      */
     Map<Long, TransactionDescription> ofProducers(Set<Long> producerIds) throws InterruptedException {
         Map<Long, TransactionDescription> known = new HashMap<>();
@@ -82,10 +82,10 @@ record TransactionClient(Admin admin) implements AutoCloseable {
                 list(new ListTransactionsOptions().filterProducerIds(producerIds)).values().stream()
                         .flatMap(Collection::stream)
                         .toList();
-        var answers = admin.describeTransactions(
+        var results = admin.describeTransactions(
                 listings.stream().map(TransactionListing::transactionalId).toList());
         for (TransactionListing listing : listings) {
-            find(listing.transactionalId(), answers).ifPresent(found -> known.put(listing.producerId(), found));
+            find(listing.transactionalId(), results).ifPresent(found -> known.put(listing.producerId(), found));
         }
         return known;
     }
@@ -96,44 +96,44 @@ record TransactionClient(Admin admin) implements AutoCloseable {
         try {
             // Without the topic nobody coordinates anything.
             state = topic(name, admin.describeTopics(List.of(name))).stream().toList();
-        } catch (Failure e) {
-            if (e.getCause() instanceof ExecutionException why
-                    && why.getCause() instanceof TopicAuthorizationException) {
+        } catch (CommandException e) {
+            if (e.getCause() instanceof ExecutionException wrapper
+                    && wrapper.getCause() instanceof TopicAuthorizationException) {
                 return; // Who may not see it can only believe the coordinators that answer.
             }
             throw e;
         }
-        List<TopicPartition> away = SearchScope.of(state, null).leaderless();
-        if (!away.isEmpty()) {
-            throw new Failure(
+        List<TopicPartition> leaderless = SearchScope.of(state, null).leaderless();
+        if (!leaderless.isEmpty()) {
+            throw new CommandException(
                     "Which transactions hang cannot be told while their coordinators are away: %s has no leader"
-                            .formatted(away.getFirst()));
+                            .formatted(leaderless.getFirst()));
         }
     }
 
     /** The topic with this name. */
     TopicDescription topic(String name) throws InterruptedException {
         return topic(name, admin.describeTopics(List.of(name)))
-                .orElseThrow(() -> new Failure("There is no topic %s".formatted(name)));
+                .orElseThrow(() -> new CommandException("There is no topic %s".formatted(name)));
     }
 
     /** All topics, internal ones too: offsets are committed in transactions. */
     List<TopicDescription> topics() throws InterruptedException {
         var options = new ListTopicsOptions().listInternal(true);
-        Set<String> names = answer("list topics", admin.listTopics(options).names());
-        DescribeTopicsResult answers = admin.describeTopics(names);
+        Set<String> names = await("list topics", admin.listTopics(options).names());
+        DescribeTopicsResult results = admin.describeTopics(names);
         List<TopicDescription> topics = new ArrayList<>();
         for (String name : names) {
-            topic(name, answers).ifPresent(topics::add); // Else it was deleted meanwhile.
+            topic(name, results).ifPresent(topics::add); // Else it was deleted meanwhile.
         }
         return topics;
     }
 
-    private static Optional<TopicDescription> topic(String name, DescribeTopicsResult answers)
+    private static Optional<TopicDescription> topic(String name, DescribeTopicsResult results)
             throws InterruptedException {
         try {
             return Optional.of(
-                    Objects.requireNonNull(answers.topicNameValues().get(name)).get());
+                    Objects.requireNonNull(results.topicNameValues().get(name)).get());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
                 return Optional.empty();
@@ -144,9 +144,9 @@ record TransactionClient(Admin admin) implements AutoCloseable {
 
     /** Fails unless broker {@code id} runs. */
     void requireBroker(int id) throws InterruptedException {
-        Collection<Node> nodes = answer("list brokers", admin.describeCluster().nodes());
+        Collection<Node> nodes = await("list brokers", admin.describeCluster().nodes());
         if (nodes.stream().noneMatch(node -> node.id() == id)) {
-            throw new Failure(
+            throw new CommandException(
                     "Broker %d does not run; kafka-cluster.sh list-endpoints shows those that do".formatted(id));
         }
     }
@@ -172,34 +172,34 @@ record TransactionClient(Admin admin) implements AutoCloseable {
         if (brokerId != null) {
             options.brokerId(brokerId);
         }
-        String which = partitions.size() == 1
+        String description = partitions.size() == 1
                 ? "partition " + partitions.iterator().next()
                 : partitions.size() + " partitions";
-        return answer(
-                "describe producers of " + which,
+        return await(
+                "describe producers of " + description,
                 admin.describeProducers(partitions, options).all());
     }
 
     /** Fails unless the partition's leader, or its replica on {@code brokerId}, can be asked. */
     void requirePartition(TopicPartition partition, @Nullable Integer brokerId) throws InterruptedException {
-        Optional<String> complaint = SearchScope.complaint(topic(partition.topic()), partition.partition(), brokerId);
-        if (complaint.isPresent()) {
-            throw new Failure(complaint.get());
+        Optional<String> validationError = SearchScope.validationError(topic(partition.topic()), partition.partition(), brokerId);
+        if (validationError.isPresent()) {
+            throw new CommandException(validationError.get());
         }
     }
 
     void abort(AbortTransactionSpec transaction) throws InterruptedException {
-        String which = "abort the transaction of producer %d on partition %s"
+        String description = "abort the transaction of producer %d on partition %s"
                 .formatted(transaction.producerId(), transaction.topicPartition());
-        answer(which, admin.abortTransaction(transaction).all());
+        await(description, admin.abortTransaction(transaction).all());
     }
 
     void terminate(String id) throws InterruptedException {
-        String which = "abort the transaction of transactional id `%s`".formatted(id);
-        answer(which, admin.forceTerminateTransaction(id).result());
+        String description = "abort the transaction of transactional id `%s`".formatted(id);
+        await(description, admin.forceTerminateTransaction(id).result());
     }
 
-    private static <T> T answer(String purpose, KafkaFuture<T> future) throws InterruptedException {
+    private static <T> T await(String purpose, KafkaFuture<T> future) throws InterruptedException {
         try {
             return future.get();
         } catch (ExecutionException e) {
@@ -207,8 +207,8 @@ record TransactionClient(Admin admin) implements AutoCloseable {
         }
     }
 
-    private static Failure failure(String purpose, ExecutionException e) {
-        return new Failure("Failed to %s: %s".formatted(purpose, Launcher.sentence(e)), e);
+    private static CommandException failure(String purpose, ExecutionException e) {
+        return new CommandException("Failed to %s: %s".formatted(purpose, Launcher.errorMessage(e)), e);
     }
 
     @Override

@@ -4,7 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.odradek.tools.cli.AdminConnection;
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.cli.Table;
+import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.cli.Version;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class TransactionsCommand extends Tool {
                 options.filterOnTransactionalIdPattern(pattern);
             }
             try (TransactionClient client = parent.connect()) {
-                Table.print(out(), TransactionText.LISTING, TransactionText.listing(client.list(options)));
+                TablePrinter.print(out(), TransactionText.LISTING, TransactionText.listing(client.list(options)));
             }
             return 0;
         }
@@ -118,7 +118,7 @@ public final class TransactionsCommand extends Tool {
         public Integer call() throws InterruptedException {
             try (TransactionClient client = parent.connect()) {
                 var row = TransactionText.description(id, client.describe(id), System.currentTimeMillis());
-                Table.print(out(), TransactionText.DESCRIPTION, List.of(row));
+                TablePrinter.print(out(), TransactionText.DESCRIPTION, List.of(row));
             }
             return 0;
         }
@@ -151,7 +151,7 @@ public final class TransactionsCommand extends Tool {
         public Integer call() throws InterruptedException {
             try (TransactionClient client = parent.connect()) {
                 var producers = client.producers(new TopicPartition(topic, partition), brokerId);
-                Table.print(out(), TransactionText.PRODUCERS, TransactionText.producers(producers));
+                TablePrinter.print(out(), TransactionText.PRODUCERS, TransactionText.producers(producers));
             }
             return 0;
         }

@@ -24,11 +24,11 @@ record ConsumedBatch(Map<TopicPartition, List<ConsumerRecord<String, String>>> p
         Map<TopicPartition, List<ConsumerRecord<String, String>>> taken = new LinkedHashMap<>();
         long left = countMax;
         for (TopicPartition partition : records.partitions()) {
-            List<ConsumerRecord<String, String>> its = records.records(partition);
-            int count = (int) Math.min(its.size(), left);
+            List<ConsumerRecord<String, String>> ofPartition = records.records(partition);
+            int count = (int) Math.min(ofPartition.size(), left);
             left -= count;
             if (count > 0) {
-                taken.put(partition, List.copyOf(its.subList(0, count)));
+                taken.put(partition, List.copyOf(ofPartition.subList(0, count)));
             }
         }
         return new ConsumedBatch(taken);

@@ -1,6 +1,6 @@
 package io.odradek.tools.verifiable;
 
-import io.odradek.tools.cli.Interrupts;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "kafka-verifiable-consumer.sh",
         description = "Consume a topic in a group, and print as JSON what is assigned, consumed and committed.")
 public final class VerifiableConsumerCommand extends Tool {
-    private static final int SHUTDOWN_PATIENCE_SECONDS = 30;
+    private static final int SHUTDOWN_TIMEOUT_SECONDS = 30;
 
     @Option(
             names = "--bootstrap-server",
@@ -93,11 +93,11 @@ public final class VerifiableConsumerCommand extends Tool {
         Properties settings = settings();
         KafkaConsumer<String, String> consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
-        Interrupts.stopInOrder(() -> stop(consumer, log), finished, SHUTDOWN_PATIENCE_SECONDS);
+        ShutdownHooks.stopGracefully(() -> stop(consumer, log), finished, SHUTDOWN_TIMEOUT_SECONDS);
         log.event("startup_complete");
         try {
             try (consumer) {
-                new ConsumeLoop(consumer, log, topic, maxMessages, !autoCommit, verbose).run();
+                new VerifiableConsumerLoop(consumer, log, topic, maxMessages, !autoCommit, verbose).run();
             }
         } finally {
             log.event("shutdown_complete");

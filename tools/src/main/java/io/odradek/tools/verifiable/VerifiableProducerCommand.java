@@ -1,6 +1,6 @@
 package io.odradek.tools.verifiable;
 
-import io.odradek.tools.cli.Interrupts;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         name = "kafka-verifiable-producer.sh",
         description = "Produce increasing integers to a topic, and print as JSON which were acknowledged.")
 public final class VerifiableProducerCommand extends Tool {
-    private static final int SHUTDOWN_PATIENCE_SECONDS = 30;
+    private static final int SHUTDOWN_TIMEOUT_SECONDS = 30;
 
     private static final Set<String> ACKS = Set.of("0", "1", "-1", "all");
 
@@ -97,7 +97,7 @@ public final class VerifiableProducerCommand extends Tool {
         try {
             try (KafkaProducer<String, String> producer =
                     new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-                Interrupts.stopInOrder(stop::countDown, finished, SHUTDOWN_PATIENCE_SECONDS);
+                ShutdownHooks.stopGracefully(stop::countDown, finished, SHUTDOWN_TIMEOUT_SECONDS);
                 sent = produce(producer, log, startNanos);
             }
             log.event("shutdown_complete");
@@ -138,10 +138,10 @@ public final class VerifiableProducerCommand extends Tool {
     /** Returns how many records were handed to the producer. */
     private long produce(KafkaProducer<String, String> producer, EventLog log, long startNanos)
             throws InterruptedException {
-        Pace pace = new Pace(throughput, startNanos);
+        SendSchedule schedule = new SendSchedule(throughput, startNanos);
         long sent = 0;
         while (maxMessages < 0 || sent < maxMessages) {
-            long waitNanos = pace.waitNanos(sent, System.nanoTime());
+            long waitNanos = schedule.waitNanos(sent, System.nanoTime());
             if (stop.await(waitNanos, TimeUnit.NANOSECONDS)) {
                 break;
             }

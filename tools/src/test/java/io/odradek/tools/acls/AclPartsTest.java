@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,28 +16,28 @@ import org.junit.jupiter.api.Test;
 /** The words are those of Apache's kafka-acls 4.4.0. */
 final class AclPartsTest {
 
-    private static String complaint(String... given) {
-        return AclRules.complaint(Set.of(given)::contains).orElse("");
+    private static String validationError(String... given) {
+        return AclOptionValidator.validationError(Set.of(given)::contains).orElse("");
     }
 
     @Test
-    void whatDoesNotGoTogetherIsSaid() {
-        assertEquals("", complaint("bootstrap-server", "list"));
-        assertEquals("", complaint("bootstrap-server", "add", "allow-principal", "topic"));
+    void conflictingOptionsAreReported() {
+        assertEquals("", validationError("bootstrap-server", "list"));
+        assertEquals("", validationError("bootstrap-server", "add", "allow-principal", "topic"));
         assertEquals(
                 "Command must include exactly one action: --list, --add, --remove.",
-                complaint("bootstrap-server", "list", "add"));
+                validationError("bootstrap-server", "list", "add"));
         assertEquals(
                 "Option \"[list]\" can't be used with option \"[allow-principal]\"",
-                complaint("bootstrap-server", "list", "allow-principal"));
+                validationError("bootstrap-server", "list", "allow-principal"));
         assertEquals(
                 "With --producer you must specify a --topic",
-                complaint("bootstrap-server", "add", "allow-principal", "producer", "group"));
+                validationError("bootstrap-server", "add", "allow-principal", "producer", "group"));
         assertTrue(
-                complaint("bootstrap-server", "add", "topic").startsWith("You must specify one of: --allow-principal"));
-        assertTrue(complaint("bootstrap-server", "remove").startsWith("You must provide at least one"));
-        assertTrue(AclRules.complaint(PatternType.MATCH).isPresent());
-        assertTrue(AclRules.complaint(PatternType.PREFIXED).isEmpty());
+                validationError("bootstrap-server", "add", "topic").startsWith("You must specify one of: --allow-principal"));
+        assertTrue(validationError("bootstrap-server", "remove").startsWith("You must provide at least one"));
+        assertTrue(AclOptionValidator.validationError(PatternType.MATCH).isPresent());
+        assertTrue(AclOptionValidator.validationError(PatternType.PREFIXED).isEmpty());
     }
 
     private static Map<String, Set<AclOperation>> plan(AclOptions options) {
@@ -50,7 +50,7 @@ final class AclPartsTest {
     }
 
     @Test
-    void rolesAreWhatTheyNeed() {
+    void producerAndConsumerOptionsExpandToTheirOperations() {
         var options = new AclOptions();
         options.allowed.add("User:anna");
         options.topics.add("wool");
@@ -73,7 +73,7 @@ final class AclPartsTest {
     }
 
     @Test
-    void operationsFitTheirResourceHoweverTheyAreSpelt() {
+    void operationsAreParsedInAnySpellingAndMustSuitTheResource() {
         var options = new AclOptions();
         options.denied.add("User:bert");
         options.topics.add("wool");
@@ -82,9 +82,9 @@ final class AclPartsTest {
                 Set.of(AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS, AclOperation.READ),
                 plan(options).get("wool"));
         options.operations.add("IdempotentWrite");
-        assertThrows(Failure.class, () -> AclPlan.of(options));
+        assertThrows(CommandException.class, () -> AclPlan.of(options));
         options.operations.clear();
         options.denied.add("bert");
-        assertThrows(Failure.class, () -> AclPlan.of(options));
+        assertThrows(CommandException.class, () -> AclPlan.of(options));
     }
 }

@@ -3,13 +3,13 @@ package io.odradek.tools.balance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.balance.plan.Broker;
-import io.odradek.tools.balance.plan.Plan;
-import io.odradek.tools.balance.run.Progress;
-import io.odradek.tools.cli.Ran;
+import io.odradek.tools.balance.plan.BrokerModel;
+import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.run.BalanceProgress;
+import io.odradek.tools.cli.CommandResult;
 import io.odradek.tools.cli.TopicPattern;
 import io.odradek.tools.partitions.PartitionJson;
-import io.odradek.tools.partitions.Placement;
+import io.odradek.tools.partitions.PartitionPlacement;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,27 +26,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class BalancePartsTest {
     private static final TopicPartition P = new TopicPartition("t", 0);
-    private static final Goals GOALS = new Goals(10, 1 << 20, 100, 5, new TopicPattern(null, false));
+    private static final BalanceOptions GOALS = new BalanceOptions(10, 1 << 20, 100, 5, new TopicPattern(null, false));
 
-    private final WriteRates rates = new WriteRates();
+    private final WriteRateEstimator rates = new WriteRateEstimator();
 
     /** Two brokers, and four partitions of 100 MiB on the first. */
-    private static Survey uneven() {
+    private static ClusterSnapshot imbalanced() {
         var brokers = Stream.of(1, 2)
-                .map(id -> new Broker(id, "", List.of(new Broker.Directory("/a", 1L << 40, false, Set.of()))))
+                .map(id -> new BrokerModel(id, "", List.of(new BrokerModel.Directory("/a", 1L << 40, false, Set.of()))))
                 .toList();
-        var survey = new Survey(brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>());
+        var snapshot = new ClusterSnapshot(brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>());
         for (int p = 0; p < 4; p++) {
-            survey.placements().put(new TopicPartition("t", p), new Placement(List.of(1), List.of(1), 1));
-            survey.sizes().put(new TopicPartition("t", p), 100L << 20);
+            snapshot.placements().put(new TopicPartition("t", p), new PartitionPlacement(List.of(1), List.of(1), 1));
+            snapshot.sizes().put(new TopicPartition("t", p), 100L << 20);
         }
-        return survey;
+        return snapshot;
     }
 
     @ParameterizedTest
     @CsvSource({"5000,5000", "' 50 MB/s ',50000000", "1.5kib,1536", "2G,2000000000"})
-    void ratesAreReadAsTyped(String typed, long rate) {
-        assertEquals(rate, Amounts.rate("--throttle", typed));
+    void ratesAreParsedWithUnits(String typed, long rate) {
+        assertEquals(rate, BalanceUnits.rate("--throttle", typed));
     }
 
     @ParameterizedTest
@@ -59,58 +59,58 @@ final class BalancePartsTest {
         "--max-moves 0,from 1 to 5000",
         "--execute,bootstrap-server"
     })
-    void nonsenseIsRefusedByCause(String args, String cause) {
-        Ran ran = Ran.run(new BalanceCommand(), args.split(" "));
-        assertEquals(1, ran.status());
-        assertTrue(ran.complaint().contains(cause), ran.err());
+    void invalidArgumentsAreRejectedWithTheReason(String args, String cause) {
+        CommandResult result = CommandResult.run(new BalanceCommand(), args.split(" "));
+        assertEquals(1, result.status());
+        assertTrue(result.firstErrorLine().contains(cause), result.err());
     }
 
     @Test
     void retentionDoesNotHideWrites() {
-        rates.add(Map.of(P, new WriteRates.Mark(10_000, 0, 100)), 0);
-        rates.add(Map.of(P, new WriteRates.Mark(11_000, 0, 110)), 1000);
+        rates.add(Map.of(P, new WriteRateEstimator.LogSample(10_000, 0, 100)), 0);
+        rates.add(Map.of(P, new WriteRateEstimator.LogSample(11_000, 0, 110)), 1000);
         assertEquals(1000, rates.of(P), 1e-6);
-        rates.add(Map.of(P, new WriteRates.Mark(4_000, 100, 140)), 2000);
+        rates.add(Map.of(P, new WriteRateEstimator.LogSample(4_000, 100, 140)), 2000);
         assertEquals(2000, rates.of(P), 1e-6);
     }
 
     @Test
     @SuppressWarnings("NullAway") // A directory without an error has null for it.
-    void aTenthOfADiskStaysFreeAndCordonsAreReadFromTheConfig() {
+    void tenPercentOfADiskStaysFreeAndCordonsAreReadFromTheConfig() {
         var described = new LogDirDescription(null, Map.of(P, new ReplicaInfo(700, 0, false)), -1, 300);
-        assertEquals(new Broker.Directory("/d/a", 200, false, Set.of()), Survey.directory("/d/a", described, "/a"));
-        assertEquals(Set.of(P), Survey.directory("/d/a", described, "/x, /d/a/").toDrain());
+        assertEquals(new BrokerModel.Directory("/d/a", 200, false, Set.of()), ClusterSnapshot.directory("/d/a", described, "/a"));
+        assertEquals(Set.of(P), ClusterSnapshot.directory("/d/a", described, "/x, /d/a/").toDrain());
     }
 
     @Test
-    void continuousBalancingActsOnTheSecondLookAndLetsWhatItMovedRest() {
-        var restraint = new Restraint();
+    void continuousBalancingActsInTheSecondRoundAndAppliesACooldown() {
+        var hysteresis = new BalanceHysteresis();
         Set<TopicPartition> moved = new HashSet<>();
         for (int run = 0; run < 2; run++) {
-            assertTrue(restraint.decide(uneven(), rates, GOALS, 0).isEmpty());
-            Plan plan = restraint.decide(uneven(), rates, GOALS, 0).orElseThrow();
+            assertTrue(hysteresis.decide(imbalanced(), rates, GOALS, 0).isEmpty());
+            BalancePlan plan = hysteresis.decide(imbalanced(), rates, GOALS, 0).orElseThrow();
             plan.moves().forEach(move -> assertTrue(moved.add(move.partition())));
-            restraint.moved(plan, 0);
+            hysteresis.recordMoves(plan, 0);
         }
-        assertTrue(restraint.decide(uneven(), rates, GOALS, Restraint.REST_MS).isEmpty());
-        assertTrue(restraint.decide(uneven(), rates, GOALS, Restraint.REST_MS).isPresent());
+        assertTrue(hysteresis.decide(imbalanced(), rates, GOALS, BalanceHysteresis.COOLDOWN_MS).isEmpty());
+        assertTrue(hysteresis.decide(imbalanced(), rates, GOALS, BalanceHysteresis.COOLDOWN_MS).isPresent());
     }
 
     @Test
-    void continuousBalancingLeavesATroubledClusterAlone() {
-        Survey reassigned = uneven();
+    void continuousBalancingSkipsAnUnhealthyCluster() {
+        ClusterSnapshot reassigned = imbalanced();
         reassigned.moving().add(P);
-        Survey ailing = uneven();
-        ailing.placements().put(P, new Placement(List.of(1, 2), List.of(1), 1));
-        var restraint = new Restraint();
-        for (Survey survey : List.of(reassigned, reassigned, ailing, ailing)) {
-            assertTrue(restraint.decide(survey, rates, GOALS, 0).isEmpty());
+        ClusterSnapshot unhealthy = imbalanced();
+        unhealthy.placements().put(P, new PartitionPlacement(List.of(1, 2), List.of(1), 1));
+        var hysteresis = new BalanceHysteresis();
+        for (ClusterSnapshot snapshot : List.of(reassigned, reassigned, unhealthy, unhealthy)) {
+            assertTrue(hysteresis.decide(snapshot, rates, GOALS, 0).isEmpty());
         }
     }
 
     @Test
-    void costGainAndEstimateAreTold() {
-        var lines = PlanText.lines(uneven().plan(rates, GOALS, _ -> false), GOALS, List.of());
+    void planShowsCostGainAndEstimate() {
+        var lines = PlanFormatter.lines(imbalanced().plan(rates, GOALS, _ -> false), GOALS, List.of());
         assertEquals(
                 "1|-|400.0 MiB -> 200.0 MiB|0 B|4 -> 2|4 -> 2|0 B|200.0 MiB|",
                 lines.get(1).replaceAll(" *\t", "|"));
@@ -118,6 +118,6 @@ final class BalancePartsTest {
         assertTrue(lines.get(4).endsWith("200.0 MiB to copy, at least 3 min at 1.0 MiB/s a broker."), lines.get(4));
         assertEquals(
                 "1 of 9 moves, 1.0 KiB of 4.0 KiB, about 30 s left",
-                Report.text(new Progress(1, 9, 1024, 4096, 10_000)));
+                BalanceReporter.text(new BalanceProgress(1, 9, 1024, 4096, 10_000)));
     }
 }

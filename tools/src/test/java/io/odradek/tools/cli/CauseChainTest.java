@@ -34,14 +34,14 @@ final class CauseChainTest {
             settings -> new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer()));
 
     @Test
-    void aMissingTruststoreIsNamed(@TempDir Path folder) {
-        String file = folder.resolve("absent.jks").toString();
+    void aMissingTruststoreIsNamed(@TempDir Path directory) {
+        String file = directory.resolve("absent.jks").toString();
         expect(Map.of("security.protocol", "SSL", "ssl.truststore.location", file), file + " does not exist");
     }
 
     @Test
-    void aWrongStorePasswordIsNamedButNotShown(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("trust.p12");
+    void aWrongStorePasswordIsNamedButNotShown(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("trust.p12");
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         try (var out = Files.newOutputStream(file)) {
@@ -74,7 +74,7 @@ final class CauseChainTest {
                 "SSL handshake failed", new SSLHandshakeException("No name matching kafka-1 found"));
         assertEquals(
                 "SSL handshake failed: No name matching kafka-1 found",
-                Launcher.sentence(new ExecutionException(failure)));
+                Launcher.errorMessage(new ExecutionException(failure)));
     }
 
     private static void expect(Map<String, Object> security, String cause) {
@@ -82,7 +82,7 @@ final class CauseChainTest {
         settings.put("bootstrap.servers", "127.0.0.1:9092");
         settings.put("group.id", "group");
         for (var client : CLIENTS) {
-            String line = Launcher.sentence(assertThrows(
+            String line = Launcher.errorMessage(assertThrows(
                     KafkaException.class, () -> client.apply(settings).close()));
             assertTrue(line.contains(cause), line);
             assertFalse(line.matches("(?s).*(Failed to (create new|construct)|hunter2|\n).*"), line);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class JsonTest {
 
     @Test
-    void whatIsReadIsWrittenAgain() {
+    void parsingAndWritingRoundTrips() {
         String text = "{\"a\":[1,-2,1.5,true,false,null],\"b\":{},\"c\":[],\"d\":\"q\\\"\\\\\\n\\u0001ü\"}";
         assertEquals(text, Json.write(Json.parse("  " + text + "\n")));
     }
@@ -22,16 +22,16 @@ final class JsonTest {
     }
 
     @Test
-    void escapesAreUnderstood() {
+    void escapesAreDecoded() {
         assertEquals("/\t\u00e9\"", Json.parse("\"\\/\\t\\u00e9\\\"\""));
     }
 
     @Test
-    void whatIsNoJsonIsRefusedWithItsPlace() {
+    void invalidJsonIsRejectedWithItsPosition() {
         for (String text : List.of("", "{", "[1,]", "{\"a\" 1}", "nul", "\"open", "1 2", "\"\\x\"", "{a:1}")) {
-            Failure failure = assertThrows(Failure.class, () -> Json.parse(text), text);
+            CommandException failure = assertThrows(CommandException.class, () -> Json.parse(text), text);
             assertTrue(String.valueOf(failure.getMessage()).contains("at character"), failure::getMessage);
         }
-        assertThrows(Failure.class, () -> Json.parse("[".repeat(1_000)));
+        assertThrows(CommandException.class, () -> Json.parse("[".repeat(1_000)));
     }
 }

@@ -40,12 +40,12 @@ class LauncherTest {
         }
     }
 
-    private static Ran probe(String... args) {
-        return Ran.run(new Probe(null), args);
+    private static CommandResult probe(String... args) {
+        return CommandResult.run(new Probe(null), args);
     }
 
     @Test
-    void valuesFollowABlankOrAnEqualsSign() {
+    void valuesFollowASpaceOrAnEqualsSign() {
         assertEquals(
                 "5 x" + System.lineSeparator(),
                 probe("--number", "5", "--word=x").out());
@@ -59,52 +59,52 @@ class LauncherTest {
     }
 
     @Test
-    void aWrongCommandLineEndsWithOneSentenceStatusOneAndAPointerToTheHelp() {
-        Ran unknown = probe("--bogus");
+    void aUsageErrorPrintsOneLineAndAPointerToTheHelpAndExitsWithOne() {
+        CommandResult unknown = probe("--bogus");
         assertEquals(1, unknown.status());
-        assertEquals("bogus is not a recognized option", unknown.complaint());
+        assertEquals("bogus is not a recognized option", unknown.firstErrorLine());
         assertTrue(unknown.err().contains("probe.sh --help lists the options."));
-        assertEquals("Option word requires an argument", probe("--word").complaint());
+        assertEquals("Option word requires an argument", probe("--word").firstErrorLine());
         assertEquals(
                 "Cannot parse argument 'abc' of option number",
-                probe("-n", "abc").complaint());
+                probe("-n", "abc").firstErrorLine());
         assertEquals(
                 "Found multiple arguments for option word, but you asked for only one",
-                probe("--word", "a", "--word", "b").complaint());
+                probe("--word", "a", "--word", "b").firstErrorLine());
         assertEquals(
                 "'extra' is not an option, and an argument was not expected here",
-                probe("extra").complaint());
+                probe("extra").firstErrorLine());
     }
 
     @Test
-    void anOptionOfOlderKafkasIsAnsweredWithTodaysWay() {
+    void aRemovedOptionSuggestsItsReplacement() {
         assertEquals(
                 "zookeeper is not a recognized option; there is no ZooKeeper any more, use --bootstrap-server host:port",
-                probe("--zookeeper", "localhost:2181").complaint());
-        assertTrue(probe("--broker-list=a:1").complaint().endsWith("use --bootstrap-server host:port"));
+                probe("--zookeeper", "localhost:2181").firstErrorLine());
+        assertTrue(probe("--broker-list=a:1").firstErrorLine().endsWith("use --bootstrap-server host:port"));
     }
 
     @Test
     void aFailureIsShownWithoutWrappersAndWithoutAStackTrace() {
         Exception wrapped =
                 new ExecutionException(new CompletionException(new TopicExistsException("Topic 't' already exists.")));
-        Ran ran = Ran.run(new Probe(wrapped));
-        assertEquals(1, ran.status());
-        assertEquals("Topic 't' already exists." + System.lineSeparator(), ran.err());
-        assertFalse(ran.err().contains("\tat "));
+        CommandResult result = CommandResult.run(new Probe(wrapped));
+        assertEquals(1, result.status());
+        assertEquals("Topic 't' already exists." + System.lineSeparator(), result.err());
+        assertFalse(result.err().contains("\tat "));
     }
 
     @Test
-    void aClientThatCannotBeMadeSaysWhichSettingIsWrong() {
+    void aClientThatCannotBeCreatedReportsTheInvalidConfig() {
         Exception e = new KafkaException(
                 "Failed to create new KafkaAdminClient",
                 new ConfigException("Invalid url in bootstrap.servers: localhost"));
-        assertEquals("Invalid url in bootstrap.servers: localhost", Launcher.sentence(e));
+        assertEquals("Invalid url in bootstrap.servers: localhost", Launcher.errorMessage(e));
     }
 
     @Test
-    void anExceptionWithoutWordsIsShownByItsName() {
-        assertEquals("java.lang.IllegalStateException", Launcher.sentence(new IllegalStateException()));
+    void anExceptionWithoutAMessageIsShownByItsClassName() {
+        assertEquals("java.lang.IllegalStateException", Launcher.errorMessage(new IllegalStateException()));
     }
 
     @Test

@@ -27,7 +27,7 @@ class PropertyArgumentsTest {
 
     @Test
     void anArgumentWithoutKeyIsRefused() {
-        assertThrows(Failure.class, () -> PropertyArguments.parse(List.of("=x")));
+        assertThrows(CommandException.class, () -> PropertyArguments.parse(List.of("=x")));
     }
 
     @Test
@@ -36,13 +36,13 @@ class PropertyArgumentsTest {
         assertEquals("b", PropertyArguments.load(file).getProperty("a"));
         assertTrue(PropertyArguments.load(null).isEmpty());
         Path none = directory.resolve("none");
-        Failure e = assertThrows(Failure.class, () -> PropertyArguments.load(none));
+        CommandException e = assertThrows(CommandException.class, () -> PropertyArguments.load(none));
         assertEquals("The file " + none + " does not exist", e.getMessage());
     }
 
     @Test
-    void aDirectoryInPlaceOfAFileIsSaidToBeUnreadable() {
-        Failure e = assertThrows(Failure.class, () -> PropertyArguments.load(directory));
+    void aDirectoryInPlaceOfAFileIsReportedAsUnreadable() {
+        CommandException e = assertThrows(CommandException.class, () -> PropertyArguments.load(directory));
         assertTrue(String.valueOf(e.getMessage()).contains(directory + " cannot be read"));
     }
 }

@@ -19,20 +19,20 @@ class TopicPatternTest {
     }
 
     @Test
-    void commasBlanksAndQuotesAreForgiven() {
+    void commasSpacesAndQuotesAreTolerated() {
         assertEquals(List.of("a", "b"), new TopicPattern(" \"a, b\" ", false).filter(List.of("c", "b", "a")));
     }
 
     @Test
-    void withoutAnExpressionEveryTopicIsMeant() {
+    void noExpressionMatchesEveryTopic() {
         assertTrue(new TopicPattern(null, false).matches("__consumer_offsets"));
         assertFalse(new TopicPattern(null, true).matches("__consumer_offsets"));
         assertTrue(new TopicPattern(null, true).matches("_schemas"));
     }
 
     @Test
-    void aBrokenExpressionIsQuoted() {
-        Failure e = assertThrows(Failure.class, () -> new TopicPattern("a(", false));
+    void anInvalidExpressionIsQuotedInTheError() {
+        CommandException e = assertThrows(CommandException.class, () -> new TopicPattern("a(", false));
         assertTrue(String.valueOf(e.getMessage()).startsWith("a( is an invalid regex"));
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.NioDisk;
-import io.odradek.tools.cli.Ran;
+import io.odradek.tools.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +36,11 @@ final class ControllerChangesTest {
         new MetaProperties("lm_Mqj_ZThCZvzRCnLtdUg", node, KafkaUuid.parse(DIRECTORY)).write(new NioDisk(), data);
     }
 
-    private static Ran run(String... args) {
-        return Ran.run(new MetadataQuorumCommand(), args);
+    private static CommandResult run(String... args) {
+        return CommandResult.run(new MetadataQuorumCommand(), args);
     }
 
-    private static Ran add(Path config, String... more) {
+    private static CommandResult add(Path config, String... more) {
         String[] args = {"--bootstrap-server", "localhost:1", "--command-config", config.toString()};
         String[] all = new String[args.length + 1 + more.length];
         System.arraycopy(args, 0, all, 0, args.length);
@@ -60,7 +60,7 @@ final class ControllerChangesTest {
     }
 
     @Test
-    void theAdvertisedAddressCounts() throws IOException {
+    void theAdvertisedAddressIsUsed() throws IOException {
         format(2);
         Path config = config(
                 "process.roles=broker,controller",
@@ -72,26 +72,26 @@ final class ControllerChangesTest {
     }
 
     @Test
-    void whatCannotBeAddedIsSaid() throws IOException {
+    void aControllerThatCannotBeAddedIsReported() throws IOException {
         assertEquals(
                 "You must supply the configuration file of the controller you are adding when using add-controller.",
-                run("--bootstrap-server", "localhost:1", "add-controller").complaint());
+                run("--bootstrap-server", "localhost:1", "add-controller").firstErrorLine());
         assertEquals(
                 "process.roles did not contain 'controller' in configuration file. Is this a valid controller configuration file?",
-                add(config("process.roles=broker")).complaint());
+                add(config("process.roles=broker")).firstErrorLine());
         assertEquals(
                 "Unable to read meta.properties from %s: run this command on the new controller, after kafka-storage.sh format --no-initial-controllers"
                         .formatted(home.resolve("data")),
-                add(controller()).complaint());
+                add(controller()).firstErrorLine());
         format(3);
         assertEquals(
                 "%s belongs to node 3, but node.id is 2"
                         .formatted(home.resolve("data").resolve("meta.properties")),
-                add(controller()).complaint());
+                add(controller()).firstErrorLine());
     }
 
     @Test
-    void removingIsCheckedInKafkasWords() {
+    void removalIsValidatedWithKafkasMessages() {
         String[] first = {"--bootstrap-server", "localhost:1", "remove-controller"};
         assertEquals(
                 "DRY RUN of removing KRaft controller 9 with directory id " + DIRECTORY + "\n",
@@ -99,18 +99,18 @@ final class ControllerChangesTest {
                         .out());
         assertEquals(
                 "Invalid negative --controller-id: -2",
-                run(first[0], first[1], first[2], "-i", "-2", "-d", DIRECTORY).complaint());
+                run(first[0], first[1], first[2], "-i", "-2", "-d", DIRECTORY).firstErrorLine());
         assertEquals(
                 "Failed to parse --controller-directory-id: Input string `abc` decoded as 2 bytes, which is not equal to the expected 16 bytes of a base64-encoded UUID",
-                run(first[0], first[1], first[2], "-i", "9", "-d", "abc").complaint());
+                run(first[0], first[1], first[2], "-i", "9", "-d", "abc").firstErrorLine());
         assertEquals(1, run(first[0], first[1], first[2], "-i", "9").status());
     }
 
     @Test
-    void controllersAreAskedByWayOfTheBrokers() {
+    void bootstrapControllerIsRejected() {
         assertEquals(
                 "--bootstrap-controller: the controllers do not speak the Kafka protocol; use --bootstrap-server with a broker's address, which asks them",
                 run("--bootstrap-controller", "localhost:1", "describe", "--status")
-                        .complaint());
+                        .firstErrorLine());
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ final class DeletionPlanTest {
 
     private static String failure(String json) {
         return String.valueOf(
-                assertThrows(Failure.class, () -> DeletionPlan.parse(json)).getMessage());
+                assertThrows(CommandException.class, () -> DeletionPlan.parse(json)).getMessage());
     }
 
     @Test
@@ -45,7 +45,7 @@ final class DeletionPlanTest {
     }
 
     @Test
-    void aPartitionStandsThereOnce() {
+    void aDuplicatePartitionIsRejected() {
         String entry = "{\"topic\":\"d1\",\"partition\":0,\"offset\":3}";
         assertEquals(
                 "Offset json file contains duplicate topic partitions: d1-0",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class EndpointTextTest {
 
     @Test
-    void brokersStandInTheOrderOfTheirIds() {
+    void brokersAreSortedById() {
         List<Node> nodes = List.of(new Node(2, "two.long.example", 9092, "r2", true), new Node(1, "one.example", 9092));
         assertEquals(
                 """

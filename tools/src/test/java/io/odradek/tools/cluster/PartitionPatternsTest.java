@@ -3,7 +3,7 @@ package io.odradek.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -42,7 +42,7 @@ class PartitionPatternsTest {
     }
 
     @Test
-    void topicAndPartitionsBothNarrow() {
+    void topicAndPartitionsBothFilter() {
         assertEquals("13", matching(PartitionPatterns.of("a", "1, 3", false), "a"));
         assertEquals("", matching(PartitionPatterns.of("a", "1,3", false), "b"));
         assertEquals("01234", matching(PartitionPatterns.of(null, null, false), "b"));
@@ -50,9 +50,9 @@ class PartitionPatternsTest {
     }
 
     @Test
-    void whatIsNoPatternIsRefused() {
-        assertThrows(Failure.class, () -> PartitionPatterns.ofList("a:b:c", false));
-        Failure e = assertThrows(Failure.class, () -> PartitionPatterns.of("a", "x", false));
+    void anInvalidPatternIsRejected() {
+        assertThrows(CommandException.class, () -> PartitionPatterns.ofList("a:b:c", false));
+        CommandException e = assertThrows(CommandException.class, () -> PartitionPatterns.of("a", "x", false));
         assertEquals(
                 "--partitions expects a comma separated list of numeric partition ids, but received: x",
                 e.getMessage());
@@ -68,6 +68,6 @@ class PartitionPatternsTest {
                 OffsetSpec.MaxTimestampSpec.class, GetOffsetsCommand.spec("-3").getClass());
         assertEquals(
                 OffsetSpec.TimestampSpec.class, GetOffsetsCommand.spec("17").getClass());
-        assertThrows(Failure.class, () -> GetOffsetsCommand.spec("foo"));
+        assertThrows(CommandException.class, () -> GetOffsetsCommand.spec("foo"));
     }
 }

@@ -2,8 +2,8 @@ package io.odradek.tools.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.tools.cli.Ran;
-import io.odradek.tools.cli.Table;
+import io.odradek.tools.cli.CommandResult;
+import io.odradek.tools.cli.TablePrinter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -50,7 +50,7 @@ class QuorumTextTest {
     @Test
     void replicationListsLeaderFollowersAndObserversInPaddedColumns() {
         StringWriter text = new StringWriter();
-        Table.print(new PrintWriter(text), QuorumText.REPLICATION_HEADERS, QuorumText.replication(QUORUM, false, 0));
+        TablePrinter.print(new PrintWriter(text), QuorumText.REPLICATION_HEADERS, QuorumText.replication(QUORUM, false, 0));
         assertEquals(
                 List.of(
                         "NodeId\tDirectoryId           \tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus  \t",
@@ -69,27 +69,27 @@ class QuorumTextTest {
     }
 
     @Test
-    void theCommandLineIsCheckedInKafkasWords() {
+    void theCommandLineIsValidatedWithKafkasMessages() {
         assertEquals(
                 "One of --status or --replication must be specified with describe sub-command",
-                quorum("--bootstrap-server", "localhost:1", "describe").complaint());
+                quorum("--bootstrap-server", "localhost:1", "describe").firstErrorLine());
         assertEquals(
                 "Only one of --status or --replication should be specified with describe sub-command",
                 quorum("--bootstrap-server", "localhost:1", "describe", "--status", "--replication")
-                        .complaint());
+                        .firstErrorLine());
         assertEquals(
                 "The option --human-readable is only supported along with --replication",
                 quorum("--bootstrap-server", "localhost:1", "describe", "--status", "-hr")
-                        .complaint());
+                        .firstErrorLine());
         assertEquals(1, quorum("describe", "--status").status());
         assertEquals(
                 "one of the arguments --bootstrap-server --bootstrap-controller is required",
-                quorum("describe", "--status").complaint());
+                quorum("describe", "--status").firstErrorLine());
         assertEquals(
                 1, quorum("--bootstrap-server", "localhost:1", "add-controller").status());
     }
 
-    private static Ran quorum(String... args) {
-        return Ran.run(new MetadataQuorumCommand(), args);
+    private static CommandResult quorum(String... args) {
+        return CommandResult.run(new MetadataQuorumCommand(), args);
     }
 }

@@ -91,7 +91,7 @@ final class GroupRecordFormatterTest {
     }
 
     @Test
-    void recordsOfOtherKindsAreLeftOut() {
+    void recordsOfOtherKindsAreSkipped() {
         var other = CoordinatorRecord.of(
                 new ConsumerGroupMetadataKey("g"),
                 ConsumerGroupMetadataValue.builder().epoch(1).build(),

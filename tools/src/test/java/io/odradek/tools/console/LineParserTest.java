@@ -3,7 +3,7 @@ package io.odradek.tools.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -37,7 +37,7 @@ class LineParserTest {
     }
 
     @Test
-    void aLineIsAValueUnlessMoreIsAskedFor() {
+    void aLineIsOnlyAValueByDefault() {
         assertEquals("|<null>|a\tb", parse(parser(), "a\tb"));
         assertEquals("|<null>|", parse(parser(), ""));
         assertEquals("|<null>|ä€", parse(parser(), "ä€"));
@@ -61,26 +61,26 @@ class LineParserTest {
     }
 
     @Test
-    void theNullMarkerStandsForNothingAnywhere() {
+    void theNullMarkerWorksInEveryField() {
         LineParser parser = parser("parse.key=true", "parse.headers=true", "null.marker=NULL");
         assertEquals("|<null>|<null>", parse(parser, "NULL\tNULL\tNULL"));
         assertEquals("h=<null>|k|v", parse(parser, "h:NULL\tk\tv"));
-        assertThrows(Failure.class, () -> parser.parse("NULL:x\tk\tv"));
+        assertThrows(CommandException.class, () -> parser.parse("NULL:x\tk\tv"));
     }
 
     @Test
     void aMissingSeparatorIsReportedWithTheLineItIsMissingFrom() {
         LineParser parser = parser("parse.key=true");
         parser.parse("a\tb");
-        Failure e = assertThrows(Failure.class, () -> parser.parse("nokey"));
+        CommandException e = assertThrows(CommandException.class, () -> parser.parse("nokey"));
         assertEquals("No key separator found on line number 2: 'nokey'", e.getMessage());
         LineParser headers = parser("parse.headers=true");
         assertEquals(
                 "No headers delimiter found on line number 1: 'x'",
-                assertThrows(Failure.class, () -> headers.parse("x")).getMessage());
+                assertThrows(CommandException.class, () -> headers.parse("x")).getMessage());
         assertEquals(
                 "No header key separator found in pair 'x' on line number 2",
-                assertThrows(Failure.class, () -> headers.parse("a:b,x\tv")).getMessage());
+                assertThrows(CommandException.class, () -> headers.parse("a:b,x\tv")).getMessage());
     }
 
     @Test
@@ -96,13 +96,13 @@ class LineParserTest {
         "headers.delimiter=:, headers.delimiter and headers.key.separator may not be equal",
         "headers.separator=:, headers.separator and headers.key.separator may not be equal",
     })
-    void separatorsThatAreEqualAreRefused(String property, String complaint) {
-        Failure e = assertThrows(Failure.class, () -> parser(property));
-        assertEquals(complaint, e.getMessage());
+    void separatorsThatAreEqualAreRefused(String property, String validationError) {
+        CommandException e = assertThrows(CommandException.class, () -> parser(property));
+        assertEquals(validationError, e.getMessage());
     }
 
     @Test
-    void optionsWinOverPropertiesAndThoseOverDefaults() {
+    void optionsOverridePropertiesWhichOverrideDefaults() {
         var properties = PropertyArguments.parse(Arrays.asList("acks=1", "retries=9"));
         var settings = new ProducerSettings(properties)
                 .option("acks", "all", true)

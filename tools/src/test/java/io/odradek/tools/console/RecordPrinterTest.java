@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -96,7 +96,7 @@ class RecordPrinterTest {
     }
 
     @Test
-    void aRecordWithoutHeadersOrValueShownSaysSo() {
+    void missingHeadersAndAHiddenValueAreHandled() {
         assertEquals("NO_HEADERS\tv\n", print(record("k", "v"), "print.headers=true"));
         assertEquals("k\n", print(record("k", "v"), "print.key=true", "print.value=false"));
     }
@@ -110,7 +110,7 @@ class RecordPrinterTest {
                         new ConsumerRecord<>("t", 0, 0, new byte[0], "ä".getBytes(StandardCharsets.ISO_8859_1)),
                         "value.deserializer=" + stringDeserializer,
                         "value.deserializer.value.deserializer.encoding=ISO-8859-1"));
-        Failure e = assertThrows(Failure.class, () -> print(record("k", "v"), "key.deserializer=no.such.Class"));
+        CommandException e = assertThrows(CommandException.class, () -> print(record("k", "v"), "key.deserializer=no.such.Class"));
         assertTrue(String.valueOf(e.getMessage()).contains("no.such.Class"));
     }
 
@@ -122,7 +122,7 @@ class RecordPrinterTest {
         Formatters.named("org.apache.kafka.tools.consumer.NoOpMessageFormatter", none)
                 .writeTo(record("k", "v"), new PrintStream(out, true, StandardCharsets.UTF_8));
         assertEquals(0, out.size());
-        assertThrows(Failure.class, () -> Formatters.named("foo.Bar", none));
-        assertThrows(Failure.class, () -> Formatters.named("kafka.tools.Other", none));
+        assertThrows(CommandException.class, () -> Formatters.named("foo.Bar", none));
+        assertThrows(CommandException.class, () -> Formatters.named("kafka.tools.Other", none));
     }
 }

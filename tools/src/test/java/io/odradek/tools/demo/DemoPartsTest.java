@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 class DemoPartsTest {
 
     @Test
-    void theRecordsTogetherAreTheFileWhateverItHolds() throws IOException {
+    void concatenatedRecordsEqualTheFileForAnyContent() throws IOException {
         long seed = Long.getLong("odradek.firstSeed", 1);
         System.out.println("DemoPartsTest seed " + seed);
         Random random = new Random(seed);
         for (int round = 0; round < 50; round++) {
-            byte[] file = new byte[random.nextInt(3 * LineSource.RECORD_BYTES_MAX)];
+            byte[] file = new byte[random.nextInt(3 * LineSource.MAX_RECORD_BYTES)];
             random.nextBytes(file);
             if (round % 2 == 0) {
                 // Without line feeds, so that records are cut by their size.
@@ -32,7 +32,7 @@ class DemoPartsTest {
             LineSource lines = new LineSource(new ByteArrayInputStream(file));
             ByteArrayOutputStream together = new ByteArrayOutputStream();
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                assertTrue(line.length > 0 && line.length <= LineSource.RECORD_BYTES_MAX);
+                assertTrue(line.length > 0 && line.length <= LineSource.MAX_RECORD_BYTES);
                 together.writeBytes(line);
             }
             assertArrayEquals(file, together.toByteArray());
@@ -49,16 +49,16 @@ class DemoPartsTest {
     }
 
     @Test
-    void aPauseCountsOnlyWhileSomethingIsDue() {
-        Pauses pauses = new Pauses();
-        pauses.asked(100);
-        pauses.answered(110);
+    void gapCountsOnlyWhileARecordIsInFlight() {
+        AckGapTracker ackGaps = new AckGapTracker();
+        ackGaps.onSend(100);
+        ackGaps.onAck(110);
         // Nobody waited from 110 to 500.
-        pauses.asked(500);
-        pauses.asked(510);
-        pauses.answered(530);
-        pauses.answered(590);
-        assertEquals(60, pauses.longestNanos());
-        assertEquals(3, pauses.answers());
+        ackGaps.onSend(500);
+        ackGaps.onSend(510);
+        ackGaps.onAck(530);
+        ackGaps.onAck(590);
+        assertEquals(60, ackGaps.longestNanos());
+        assertEquals(3, ackGaps.acks());
     }
 }

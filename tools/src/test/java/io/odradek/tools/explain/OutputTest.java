@@ -3,7 +3,7 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Ran;
+import io.odradek.tools.cli.CommandResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,25 +16,25 @@ final class OutputTest {
     void namesStayOneWordOfACommand() {
         assertEquals(
                 "'my bin/kafka-explain.sh' --bootstrap-server '[::1]:9' --command-config c.properties --group 'it'\\''s $HOME'",
-                new Commands("my bin", "[::1]:9", "c.properties").explain("--group ?", "it's $HOME"));
+                new SuggestedCommands("my bin", "[::1]:9", "c.properties").explain("--group ?", "it's $HOME"));
         assertEquals(
                 "bin/kafka-explain.sh --bootstrap-server b1:9092 --topic=-x",
-                Sketch.COMMANDS.explain("--topic ?", "-x"));
-        assertEquals("'a'$'\\x0a''b'", Commands.quote("a\nb"));
+                FactsFixture.COMMANDS.explain("--topic ?", "-x"));
+        assertEquals("'a'$'\\x0a''b'", SuggestedCommands.quote("a\nb"));
     }
 
     @Test
     void controlCharactersReachJsonButNoTerminal() {
         Explanation explanation = Explanation.of("Why?", List.of(Finding.warning("c", "a\nb", "step")));
         assertEquals(
-                List.of("Why?", "", "WARNING c", "  a?b", "  Next:", "    step"), ExplanationText.lines(explanation));
+                List.of("Why?", "", "WARNING c", "  a?b", "  Next:", "    step"), ExplanationFormatter.lines(explanation));
         assertEquals(
                 "{\"question\":\"Why?\",\"severity\":\"warning\",\"findings\":[{\"severity\":\"warning\",\"cause\":\"c\",\"text\":\"a\\nb\",\"next\":[\"step\"]}]}",
                 explanation.json());
     }
 
     @Test
-    void theWorstComesFirstAndRepetitionsAreCounted() {
+    void mostSevereFindingComesFirstAndRepetitionsAreCounted() {
         List<Finding> all = new ArrayList<>(Collections.nCopies(100, Finding.warning("often", "w")));
         all.add(Finding.problem("once", "p"));
         assertEquals(
@@ -43,7 +43,7 @@ final class OutputTest {
     }
 
     @Test
-    void wrongArgumentsAreRefusedBeforeAnybodyIsAsked() {
+    void invalidArgumentsAreRejectedBeforeConnecting() {
         Map.of(
                         "--topic t --group g",
                         "Ask one question",
@@ -63,9 +63,9 @@ final class OutputTest {
                         "--bootstrap-server takes",
                         "--json",
                         "Missing required")
-                .forEach((line, complaint) -> {
-                    Ran ran = Ran.run(new ExplainCommand(), line.split(" "));
-                    assertTrue(ran.status() == 1 && ran.complaint().startsWith(complaint), ran::toString);
+                .forEach((line, expectedError) -> {
+                    CommandResult result = CommandResult.run(new ExplainCommand(), line.split(" "));
+                    assertTrue(result.status() == 1 && result.firstErrorLine().startsWith(expectedError), result::toString);
                 });
     }
 }

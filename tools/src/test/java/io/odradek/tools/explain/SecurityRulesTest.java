@@ -2,7 +2,7 @@ package io.odradek.tools.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.tools.explain.facts.Reach;
+import io.odradek.tools.explain.facts.Reachability;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -10,16 +10,16 @@ import org.junit.jupiter.api.Test;
 final class SecurityRulesTest {
     private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
-    private final Sketch sketch = new Sketch();
+    private final FactsFixture fixture = new FactsFixture();
 
     private void broker(int id, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("log.flush.policy", "sync");
-        sketch.broker(id, false, Reach.ANSWERS, all);
+        fixture.broker(id, false, Reachability.ANSWERS, all);
     }
 
     private String alarms(boolean legacy) {
-        return Sketch.alarms(sketch.answers().cluster(legacy));
+        return FactsFixture.alarms(fixture.rules().cluster(legacy));
     }
 
     @Test

@@ -20,7 +20,7 @@ final class ApplicationResetTest {
         "other-wc-counts-changelog, false",
         "wc-changelog-of-ours, false"
     })
-    void itsTopicsAreKnownByTheirNames(String topic, boolean internal) {
+    void internalTopicsAreRecognizedByName(String topic, boolean internal) {
         assertEquals(internal, ApplicationReset.isInternal("wc", topic));
     }
 }

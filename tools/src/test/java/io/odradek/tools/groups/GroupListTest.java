@@ -3,7 +3,7 @@ package io.odradek.tools.groups;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +27,7 @@ final class GroupListTest {
     }
 
     @Test
-    void namesAloneUnlessMoreIsAskedFor() {
+    void onlyGroupIdsAreListedByDefault() {
         assertEquals(
                 List.of("classic-live", "simple"), GroupLister.of(null, null).lines(List.of(CLASSIC, SIMPLE)));
         assertEquals(
@@ -42,12 +42,12 @@ final class GroupListTest {
         GroupLister lister = GroupLister.of("stable, EMPTY,PreparingRebalance", "classic");
         assertEquals(
                 Set.of(GroupState.STABLE, GroupState.EMPTY, GroupState.PREPARING_REBALANCE),
-                lister.question().groupStates());
-        assertEquals(Set.of(GroupType.CLASSIC), lister.question().types());
+                lister.listOptions().groupStates());
+        assertEquals(Set.of(GroupType.CLASSIC), lister.listOptions().types());
         assertEquals(
                 "Invalid types list 'share'. Valid types are: Consumer, Classic",
-                assertThrows(Failure.class, () -> GroupLister.of(null, "share")).getMessage());
-        assertThrows(Failure.class, () -> GroupLister.of("dozing", null));
+                assertThrows(CommandException.class, () -> GroupLister.of(null, "share")).getMessage());
+        assertThrows(CommandException.class, () -> GroupLister.of("dozing", null));
     }
 
     private static List<GroupListing> matching(GroupListRules rules) {
@@ -77,9 +77,9 @@ final class GroupListTest {
         var given = Set.of("bootstrap-server", "list", "share", "group-type");
         assertEquals(
                 Optional.of("Option \"[share]\" can't be used with option \"[group-type]\""),
-                GroupListRules.complaint(given::contains, "classic"));
+                GroupListRules.validationError(given::contains, "classic"));
         assertEquals(
                 Optional.of("Command must include exactly one action: --list."),
-                GroupListRules.complaint(Set.of("bootstrap-server")::contains, null));
+                GroupListRules.validationError(Set.of("bootstrap-server")::contains, null));
     }
 }

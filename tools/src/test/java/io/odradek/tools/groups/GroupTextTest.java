@@ -77,7 +77,7 @@ final class GroupTextTest {
     }
 
     @Test
-    void idleGroupsShowNobodyBesideTheirLag() {
+    void idleGroupsShowLagWithoutMembers() {
         var idle = group("classic-idle", GroupType.CLASSIC, GroupState.EMPTY);
         Map<TopicPartition, @Nullable OffsetAndMetadata> committed = new HashMap<>();
         committed.put(T1_1, new OffsetAndMetadata(3, Optional.of(7), ""));
@@ -96,11 +96,11 @@ final class GroupTextTest {
                 classic-idle    t1              1          7               3               6               3               -               -               -
                 classic-idle    t2              2          -               -               -               -               -               -               -
                 """, GroupText.offsets("classic-idle", rows, true));
-        assertEquals(Optional.of("Consumer group 'classic-idle' has no active members."), GroupText.remark(idle));
+        assertEquals(Optional.of("Consumer group 'classic-idle' has no active members."), GroupText.stateNotice(idle));
     }
 
     @Test
-    void theBusiestMemberComesFirstAndWhatNobodyReadsLast() {
+    void theBusiestMemberComesFirstAndUnassignedPartitionsLast() {
         var live =
                 group("live", GroupType.CLASSIC, GroupState.STABLE, classic("one", T2_2), classic("two", T1_1, T1_0));
         var rows = PartitionProgress.of(
@@ -112,7 +112,7 @@ final class GroupTextTest {
                         .toList());
         assertEquals("14", rows.getFirst().logEndOffset());
         assertEquals("-", rows.getFirst().lag());
-        assertEquals(Optional.empty(), GroupText.remark(live));
+        assertEquals(Optional.empty(), GroupText.stateNotice(live));
     }
 
     @Test
@@ -193,9 +193,9 @@ final class GroupTextTest {
     }
 
     @Test
-    void aMovingGroupIsRemarkedOn() {
+    void aRebalancingGroupGetsAWarning() {
         assertEquals(
                 Optional.of("Warning: Consumer group 'g' is rebalancing."),
-                GroupText.remark(group("g", GroupType.CONSUMER, GroupState.ASSIGNING)));
+                GroupText.stateNotice(group("g", GroupType.CONSUMER, GroupState.ASSIGNING)));
     }
 }

@@ -3,7 +3,7 @@ package io.odradek.tools.groups;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,12 +21,12 @@ final class ResetInputTest {
         assertEquals(new TopicArgument("t1", List.of(0, 12)), TopicArgument.parse("t1:0,12"));
         assertEquals(
                 "Invalid topic arg 't1:0:1', expected topic name and partitions",
-                assertThrows(Failure.class, () -> TopicArgument.parse("t1:0:1")).getMessage());
+                assertThrows(CommandException.class, () -> TopicArgument.parse("t1:0:1")).getMessage());
         assertEquals(
                 "Invalid partition 'x' specified in topic arg 't1:x'",
-                assertThrows(Failure.class, () -> TopicArgument.parse("t1:x")).getMessage());
-        assertThrows(Failure.class, () -> TopicArgument.parse("t1:"));
-        assertThrows(Failure.class, () -> TopicArgument.parse("t1:-1"));
+                assertThrows(CommandException.class, () -> TopicArgument.parse("t1:x")).getMessage());
+        assertThrows(CommandException.class, () -> TopicArgument.parse("t1:"));
+        assertThrows(CommandException.class, () -> TopicArgument.parse("t1:-1"));
     }
 
     @Test
@@ -46,14 +46,14 @@ final class ResetInputTest {
         assertEquals(plans, OffsetCsv.parse(List.of("\"t1\", 0,3", ""), "one"));
         assertEquals(
                 "--from-file: line 2, 'a;b', is not of the form topic,partition,offset",
-                assertThrows(Failure.class, () -> OffsetCsv.parse(List.of("t1,0,3", "a;b"), "one"))
+                assertThrows(CommandException.class, () -> OffsetCsv.parse(List.of("t1,0,3", "a;b"), "one"))
                         .getMessage());
-        assertThrows(Failure.class, () -> OffsetCsv.parse(List.of("t1,0,3"), ""));
-        assertThrows(Failure.class, () -> OffsetCsv.parse(List.of("t1,zero,3"), "one"));
+        assertThrows(CommandException.class, () -> OffsetCsv.parse(List.of("t1,0,3"), ""));
+        assertThrows(CommandException.class, () -> OffsetCsv.parse(List.of("t1,zero,3"), "one"));
     }
 
     @Test
-    void timesAreUtcUnlessTheySayOtherwise() {
+    void timesDefaultToUtc() {
         long midnight = 1_577_836_800_000L;
         assertEquals(midnight, ResetTimes.dateTime("2020-01-01T00:00:00.000"));
         assertEquals(midnight, ResetTimes.dateTime("2020-01-01T00:00:00"));
@@ -61,13 +61,13 @@ final class ResetInputTest {
         for (String offset : List.of("+02", "+0200", "+02:00")) {
             assertEquals(midnight, ResetTimes.dateTime("2020-01-01T02:00:00.000" + offset), offset);
         }
-        assertThrows(Failure.class, () -> ResetTimes.dateTime("yesterday"));
-        assertThrows(Failure.class, () -> ResetTimes.dateTime("2020-01-01"));
+        assertThrows(CommandException.class, () -> ResetTimes.dateTime("yesterday"));
+        assertThrows(CommandException.class, () -> ResetTimes.dateTime("2020-01-01"));
     }
 
     @Test
     void durationsCountBackFromNow() {
         assertEquals(10_000_000 - 5_400_000, ResetTimes.before("PT1H30M", 10_000_000));
-        assertThrows(Failure.class, () -> ResetTimes.before("soon", 0));
+        assertThrows(CommandException.class, () -> ResetTimes.before("soon", 0));
     }
 }

@@ -10,7 +10,7 @@ import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.ProducerSnapshot.Producer;
-import io.odradek.tools.cli.Ran;
+import io.odradek.tools.cli.CommandResult;
 import io.odradek.wire.coordinator.ConsumerGroupMetadataKey;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.GroupMetadataKey;
@@ -37,7 +37,7 @@ final class DumpLogCommandTest {
     private static final String FIRST = "00000000000000000020";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private long nextOffset = 20;
@@ -84,41 +84,41 @@ final class DumpLogCommandTest {
                 .appendTime(5000)
                 .add(1010, null, text("after a hole"))
                 .build());
-        Files.write(folder.resolve(FIRST + ".log"), log.toByteArray());
+        Files.write(directory.resolve(FIRST + ".log"), log.toByteArray());
     }
 
-    private Ran dump(String name, String... options) {
+    private CommandResult dump(String name, String... options) {
         String[] args = new String[options.length + 2];
         System.arraycopy(options, 0, args, 2, options.length);
         args[0] = "--files";
-        args[1] = folder.resolve(name).toString();
-        return Ran.run(new DumpLogCommand(), args);
+        args[1] = directory.resolve(name).toString();
+        return CommandResult.run(new DumpLogCommand(), args);
     }
 
     /** {@code expected} on standard output, {@code findings} on standard error. */
-    private void assertPrints(String expected, String findings, Ran ran) {
-        String own = folder + "/" + FIRST;
-        assertEquals(expected.replace("@", own), ran.out().replaceAll("crc: \\d+", "crc: C"));
-        assertEquals(findings.replace("@", own), ran.err());
-        assertEquals(0, ran.status());
+    private void assertPrints(String expected, String findings, CommandResult result) {
+        String own = directory + "/" + FIRST;
+        assertEquals(expected.replace("@", own), result.out().replaceAll("crc: \\d+", "crc: C"));
+        assertEquals(findings.replace("@", own), result.err());
+        assertEquals(0, result.status());
     }
 
     @Test
-    void batchesAreLines() {
-        Ran ran = dump(FIRST + ".log", "--max-bytes", "285");
+    void batchesArePrintedOnePerLine() {
+        CommandResult result = dump(FIRST + ".log", "--max-bytes", "285");
         assertPrints("""
                 Dumping @.log
                 Log starting offset: 20
                 baseOffset: 20 lastOffset: 22 count: 3 baseSequence: -1 lastSequence: -1 producerId: -1 producerEpoch: -1 partitionLeaderEpoch: 3 isTransactional: false isControl: false deleteHorizonMs: OptionalLong.empty position: 0 CreateTime: 1002 size: 101 magic: 2 compresscodec: none crc: C isvalid: true
                 baseOffset: 23 lastOffset: 23 count: 1 baseSequence: -1 lastSequence: -1 producerId: -1 producerEpoch: -1 partitionLeaderEpoch: 3 isTransactional: false isControl: false deleteHorizonMs: OptionalLong.empty position: 101 CreateTime: 1003 size: 85 magic: 2 compresscodec: none crc: C isvalid: true
                 baseOffset: 24 lastOffset: 25 count: 2 baseSequence: -1 lastSequence: -1 producerId: -1 producerEpoch: -1 partitionLeaderEpoch: 3 isTransactional: false isControl: false deleteHorizonMs: OptionalLong.empty position: 186 CreateTime: 1005 size: 99 magic: 2 compresscodec: gzip crc: C isvalid: true
-                """, "", ran);
+                """, "", result);
     }
 
     @Test
-    void recordsAreBelowThem() {
-        Ran ran = dump(FIRST + ".log", "--print-data-log");
-        String records = ran.out()
+    void recordsArePrintedBelowTheirBatch() {
+        CommandResult result = dump(FIRST + ".log", "--print-data-log");
+        String records = result.out()
                 .lines()
                 .filter(line -> !line.startsWith("baseOffset"))
                 .reduce("", (all, line) -> all + line + "\n");
@@ -138,11 +138,11 @@ final class DumpLogCommandTest {
                 """, """
                 Non-consecutive offsets in @.log
                   27 is followed by 33
-                """, new Ran(ran.status(), records, ran.err()));
+                """, new CommandResult(result.status(), records, result.err()));
     }
 
     @Test
-    void keysAndValuesMayStandAlone() {
+    void recordMetadataCanBeSkipped() {
         String out = dump(FIRST + ".log", "--print-data-log", "--skip-record-metadata")
                 .out();
         assertTrue(out.contains("\n| key: k payload: größe\n"), out);
@@ -152,11 +152,11 @@ final class DumpLogCommandTest {
     private void writeIndex(int... entries) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(entries.length * 4);
         bytes.asIntBuffer().put(entries);
-        Files.write(folder.resolve(FIRST + ".index"), bytes.array());
+        Files.write(directory.resolve(FIRST + ".index"), bytes.array());
     }
 
     @Test
-    void anIndexIsHeldAgainstItsLog() throws IOException {
+    void anIndexIsVerifiedAgainstItsLog() throws IOException {
         writeIndex(2, 0, 4, 101, 5, 186);
         String shown = "offset: 22 position: 0\noffset: 24 position: 101\noffset: 25 position: 186\n";
         String wrong = "Mismatches in :@.index\n  Index offset: 24, log offset: 23\n";
@@ -171,10 +171,10 @@ final class DumpLogCommandTest {
     }
 
     @Test
-    void soIsATimeIndex() throws IOException {
+    void aTimeIndexIsVerifiedAgainstItsLog() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(48);
         bytes.putLong(1002).putInt(2).putLong(1003).putInt(3).putLong(1006).putInt(5);
-        Files.write(folder.resolve(FIRST + ".timeindex"), bytes.array());
+        Files.write(directory.resolve(FIRST + ".timeindex"), bytes.array());
         assertPrints("""
                 Dumping @.timeindex
                 timestamp: 1002 offset: 22
@@ -187,7 +187,7 @@ final class DumpLogCommandTest {
     }
 
     @Test
-    void producersAreLines() {
+    void producersArePrintedOnePerLine() {
         assertEquals(
                 "producerId: 6 producerEpoch: 1 coordinatorEpoch: -1 currentTxnFirstOffset: OptionalLong[66] lastTimestamp: 99 firstSequence: 5 lastSequence: 7 lastOffset: 70 offsetDelta: 2 timestamp: 99",
                 ProducerText.line(new Producer(6, (short) 1, 7, 70, 2, 99, -1, 66)));
@@ -202,7 +202,7 @@ final class DumpLogCommandTest {
         var record = CoordinatorRecord.of(
                 new ShareUpdateKey("g", new UUID(0, 1), 2), new ShareUpdateValue(3, 4, 5, -1, List.of()), 0);
         add(new BatchBuilder().add(1, record.keyBytes(), record.valueBytes()).build());
-        Files.write(folder.resolve(FIRST + ".log"), log.toByteArray());
+        Files.write(directory.resolve(FIRST + ".log"), log.toByteArray());
         String out = dump(FIRST + ".log", "--share-group-state-decoder").out();
         String line = """
                 key: {"type":"1","data":{"groupId":"g","topicId":"AAAAAAAAAAAAAAAAAAAAAQ","partition":2}} \
@@ -227,7 +227,7 @@ final class DumpLogCommandTest {
                     .add(1, record.keyBytes(), record.valueBytes())
                     .build());
         }
-        Files.write(folder.resolve(FIRST + ".log"), log.toByteArray());
+        Files.write(directory.resolve(FIRST + ".log"), log.toByteArray());
         String out = dump(FIRST + ".log", "--offsets-decoder", "--skip-record-metadata")
                 .out();
         for (String line : List.of(
@@ -239,40 +239,40 @@ final class DumpLogCommandTest {
     }
 
     @Test
-    void damageIsToldWithItsPosition() throws IOException {
+    void corruptionIsReportedWithItsPosition() throws IOException {
         byte[] bytes = log.toByteArray();
         bytes[101 + 70] ^= 1;
-        Files.write(folder.resolve(FIRST + ".log"), bytes);
-        Ran flipped = dump(FIRST + ".log", "--deep-iteration");
+        Files.write(directory.resolve(FIRST + ".log"), bytes);
+        CommandResult flipped = dump(FIRST + ".log", "--deep-iteration");
         assertTrue(flipped.out().contains("isvalid: false"), flipped::out);
         assertTrue(flipped.out().contains("offset: 33 "), "what follows is shown");
         assertEquals(1, flipped.status());
         assertTrue(flipped.err().contains("position 101"), flipped::err);
 
-        Files.write(folder.resolve(FIRST + ".log"), Arrays.copyOf(bytes, 250));
-        Ran cut = dump(FIRST + ".log", "--max-bytes", "100000");
-        assertTrue(cut.out().endsWith("Found 64 invalid bytes at the end of " + FIRST + ".log\n"));
-        assertTrue(cut.err().contains("position 186"), cut::err);
+        Files.write(directory.resolve(FIRST + ".log"), Arrays.copyOf(bytes, 250));
+        CommandResult truncated = dump(FIRST + ".log", "--max-bytes", "100000");
+        assertTrue(truncated.out().endsWith("Found 64 invalid bytes at the end of " + FIRST + ".log\n"));
+        assertTrue(truncated.err().contains("position 186"), truncated::err);
     }
 
-    private static void assertOneSentence(Ran ran, String part) {
-        assertEquals(1, ran.status());
-        assertEquals(1, ran.err().lines().count(), ran::err);
-        assertTrue(ran.err().contains(part), ran::err);
-        assertFalse(ran.err().contains("Exception"), ran::err);
+    private static void assertOneLineError(CommandResult result, String part) {
+        assertEquals(1, result.status());
+        assertEquals(1, result.err().lines().count(), result::err);
+        assertTrue(result.err().contains(part), result::err);
+        assertFalse(result.err().contains("Exception"), result::err);
     }
 
     @Test
-    void whatIsNoSuchFileIsOneSentence() throws IOException {
-        assertOneSentence(dump("00000000000000000007.log"), "there is no such file");
-        assertOneSentence(dump(""), "is a folder");
-        Files.createFile(folder.resolve("00000000000000000007.snapshot"));
-        assertOneSentence(dump("00000000000000000007.snapshot"), "it is empty");
-        Files.createFile(folder.resolve("00000000000000000007.index"));
+    void anUnreadableFileGivesAOneLineError() throws IOException {
+        assertOneLineError(dump("00000000000000000007.log"), "there is no such file");
+        assertOneLineError(dump(""), "is a folder");
+        Files.createFile(directory.resolve("00000000000000000007.snapshot"));
+        assertOneLineError(dump("00000000000000000007.snapshot"), "it is empty");
+        Files.createFile(directory.resolve("00000000000000000007.index"));
         assertTrue(dump("00000000000000000007.index").out().endsWith("07.index is empty.\n"));
-        Files.createFile(folder.resolve("00000000000000000001.raftlog"));
-        assertOneSentence(dump("00000000000000000001.raftlog"), "metadata log");
-        assertOneSentence(dump(FIRST + ".log", "--value-decoder-class", "a.B"), "--offsets-decoder");
-        assertTrue(Ran.run(new DumpLogCommand()).complaint().contains("files"));
+        Files.createFile(directory.resolve("00000000000000000001.raftlog"));
+        assertOneLineError(dump("00000000000000000001.raftlog"), "metadata log");
+        assertOneLineError(dump(FIRST + ".log", "--value-decoder-class", "a.B"), "--offsets-decoder");
+        assertTrue(CommandResult.run(new DumpLogCommand()).firstErrorLine().contains("files"));
     }
 }

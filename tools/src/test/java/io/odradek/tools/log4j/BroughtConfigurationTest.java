@@ -83,7 +83,7 @@ final class BroughtConfigurationTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private String console = "";
 
@@ -96,10 +96,10 @@ final class BroughtConfigurationTest {
 
     /** Logs a line of each kind with {@code file}; returns what is in server.log then. */
     private String log(Path file) throws IOException {
-        System.setProperty("brought.folder", folder.toString());
+        System.setProperty("brought.folder", directory.toString());
         PrintStream err = System.err;
-        ByteArrayOutputStream heard = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(heard, true, StandardCharsets.UTF_8));
+        ByteArrayOutputStream stderr = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
         try (LoggerContext context = new LoggerContext("brought", null, file.toUri())) {
             new BroughtConfiguration();
             context.start();
@@ -109,39 +109,39 @@ final class BroughtConfigurationTest {
         } finally {
             System.setErr(err);
         }
-        console = heard.toString(StandardCharsets.UTF_8);
-        Path log = folder.resolve("server.log");
+        console = stderr.toString(StandardCharsets.UTF_8);
+        Path log = directory.resolve("server.log");
         return Files.exists(log) ? Files.readString(log) : "";
     }
 
     private Path file(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text.replace("FOLDER", folder.toString()));
+        return Files.writeString(directory.resolve(name), text.replace("FOLDER", directory.toString()));
     }
 
     @Test
-    void whatApacheKafkaShipsIsObeyed() throws IOException {
+    void apacheKafka4sConfigurationWorks() throws IOException {
         assertEquals("4 INFO a line\n4 ERROR an error\n", log(file("log4j2.yaml", YAML)));
         assertEquals("", console);
     }
 
     @Test
-    void soIsWhatItShippedBefore() throws IOException {
+    void apacheKafka3sConfigurationWorks() throws IOException {
         assertEquals("1 INFO a line\n1 ERROR an error\n", log(file("log4j.properties", LOG4J_1)));
         assertEquals("", console);
     }
 
     /** The name says nothing: Apache Kafka's own images have had both under either. */
     @Test
-    void theKeysTellTheOldPropertiesFromTheNew() throws IOException {
+    void theKeysDistinguishLog4j1FromLog4j2() throws IOException {
         assertEquals("2 INFO a line\n2 ERROR an error\n", log(file("log4j.properties", LOG4J_2)));
         assertEquals("", console);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16BE", "UTF-16LE", "UTF-8"})
-    void itMayComeFromAnyEditor(String encoding) throws IOException {
+    void byteOrderMarksAreHandled(String encoding) throws IOException {
         byte[] marked = ("\uFEFF" + LOG4J_1).getBytes(Charset.forName(encoding));
-        Path file = Files.write(folder.resolve("log4j.properties"), marked);
+        Path file = Files.write(directory.resolve("log4j.properties"), marked);
         assertEquals("1 INFO a line\n1 ERROR an error\n", log(file));
     }
 
@@ -158,7 +158,7 @@ final class BroughtConfigurationTest {
                     log4j2.properties | rootLogger.level=INFO       | root logger
                     log4j.conf        | log4j.rootLogger=INFO       | .properties
                     """)
-    void aBrokenOneIsOneSentenceAndTheBuiltInServes(String name, String text, String cause) throws IOException {
+    void aBrokenFileGivesOneLineAndFallsBackToTheBuiltIn(String name, String text, String cause) throws IOException {
         Path builtIn = file("built-in.properties", LOG4J_2);
         System.setProperty("odradek.log4j.built.in", builtIn.toString());
         Path broken = file(name, text.replace("\\n", "\n"));
@@ -170,17 +170,17 @@ final class BroughtConfigurationTest {
     }
 
     @Test
-    void whatIsNotThereIsSaid() throws IOException {
-        log(folder.resolve("log4j2.yaml"));
+    void aMissingFileIsReported() throws IOException {
+        log(directory.resolve("log4j2.yaml"));
         assertTrue(console.contains("there is no such file"), console);
         assertTrue(console.contains("an error"), "commands have a log, too: " + console);
-        log(Files.createDirectory(folder.resolve("log4j.properties")));
+        log(Files.createDirectory(directory.resolve("log4j.properties")));
         assertTrue(console.contains("is a folder"), console);
     }
 
     /** One appender that cannot work is no reason to do without the others. */
     @Test
-    void aFlawInAPartIsSaidAndTheRestCounts() throws IOException {
+    void aPartialErrorIsReportedAndTheRestApplies() throws IOException {
         Path file = file("log4j.properties", LOG4J_1 + "log4j.appender.gone=Gone\nlog4j.logger.x=INFO, gone\n");
         assertEquals("1 INFO a line\n1 ERROR an error\n", log(file));
         assertEquals(1, console.lines().count(), console);

@@ -26,21 +26,21 @@ class MirrorSettingsTest {
     }
 
     @Test
-    void aCircleOfEqualNamesIsRefused() {
+    void replicationLoopWithIdenticalNamesIsRejected() {
         assertTrue(settings(IDENTITY, "B->A.enabled=true", "B->A.topics=.*")
-                .fault()
+                .validationError()
                 .orElseThrow()
                 .contains("for ever"));
         assertEquals(
                 Optional.empty(),
                 settings(IDENTITY, "B->A.enabled=true", "A->B.topics=a", "B->A.topics=b")
-                        .fault());
-        assertEquals(Optional.empty(), settings("B->A.enabled=true").fault());
+                        .validationError());
+        assertEquals(Optional.empty(), settings("B->A.enabled=true").validationError());
     }
 
     @Test
-    void whatIsLackingIsNamed() {
-        assertTrue(settings("clusters=A,B,C").fault().orElseThrow().startsWith("C.bootstrap.servers"));
+    void missingSettingsAreReported() {
+        assertTrue(settings("clusters=A,B,C").validationError().orElseThrow().startsWith("C.bootstrap.servers"));
         assertTrue(settings("A->B.enabled=no").warnings().getFirst().contains("A->B.enabled = true"));
         assertTrue(settings().warnings().getFirst().contains("A.consumer.isolation.level"));
         assertEquals(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class LogDirTextTest {
     @Test
     @SuppressWarnings("NullAway") // Apache's class takes null for no error.
-    void directoriesAreToldAsJson() {
+    void logDirectoriesArePrintedAsJson() {
         LogDirDescription works = new LogDirDescription(
                 null,
                 Map.of(
@@ -30,7 +30,7 @@ final class LogDirTextTest {
     }
 
     @Test
-    void aReplicaThatIsNowhereIsInNoLiveDirectory() {
+    void aMissingReplicaIsReportedAsInNoLiveDirectory() {
         assertEquals(
                 "Partition a-0 is not found in any live log dir on broker 1. There is likely an offline log directory on the broker.",
                 LogDirMoves.status(new TopicPartitionReplica("a", 0, 1), "/d", null));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ final class ReassignmentPartsTest {
             """;
 
     private static String failure(String json) {
-        return String.valueOf(assertThrows(Failure.class, () -> PartitionJson.assignment(json))
+        return String.valueOf(assertThrows(CommandException.class, () -> PartitionJson.assignment(json))
                 .getMessage());
     }
 
@@ -40,7 +40,7 @@ final class ReassignmentPartsTest {
     }
 
     @Test
-    void whatIsWrongWithAPlanIsSaid() {
+    void anInvalidPlanIsReported() {
         String entry = "{\"topic\":\"a\",\"partition\":0,\"replicas\":[1]}";
         assertEquals(
                 "Partition reassignment contains duplicate topic partitions: a-0",
@@ -81,11 +81,11 @@ final class ReassignmentPartsTest {
             assertTrue(replicas.contains(3), "two racks: " + replicas);
         }
         assertEquals(Map.of(1, 2, 2, 2, 3, 2), led);
-        assertThrows(Failure.class, () -> ReassignmentPlan.propose(current, Map.of(1, "")));
+        assertThrows(CommandException.class, () -> ReassignmentPlan.propose(current, Map.of(1, "")));
     }
 
     @Test
-    void listAndVerifySayWhatApachesSay() {
+    void listAndVerifyMatchApachesOutput() {
         TopicPartition foo = new TopicPartition("foo", 0);
         PartitionReassignment move = new PartitionReassignment(List.of(3, 1, 2), List.of(3), List.of(1));
         assertEquals("No partition reassignments found.", ReassignmentText.list(Map.of()));
@@ -108,22 +108,22 @@ final class ReassignmentPartsTest {
     }
 
     @Test
-    void optionsThatDoNotBelongTogetherAreRefused() {
-        assertTrue(complaint("bootstrap-server", "list", "verify").contains("exactly one action"));
-        assertEquals("", complaint("bootstrap-server", "list"));
+    void conflictingOptionsAreRejected() {
+        assertTrue(validationError("bootstrap-server", "list", "verify").contains("exactly one action"));
+        assertEquals("", validationError("bootstrap-server", "list"));
         assertEquals(
-                "Missing required argument \"[reassignment-json-file]\"", complaint("bootstrap-server", "execute"));
+                "Missing required argument \"[reassignment-json-file]\"", validationError("bootstrap-server", "execute"));
         assertEquals(
                 "Option \"[additional]\" can't be used with action \"[list]\"",
-                complaint("bootstrap-server", "list", "additional"));
+                validationError("bootstrap-server", "list", "additional"));
         assertEquals(
                 "",
-                complaint("bootstrap-server", "execute", "reassignment-json-file", "replica-alter-log-dirs-throttle"));
-        assertEquals("", complaint("bootstrap-server", "execute", "reassignment-json-file", "throttle"));
+                validationError("bootstrap-server", "execute", "reassignment-json-file", "replica-alter-log-dirs-throttle"));
+        assertEquals("", validationError("bootstrap-server", "execute", "reassignment-json-file", "throttle"));
     }
 
     @Test
-    void aThrottleConcernsWhoHasAPartitionAndWhoIsToHaveIt() {
+    void aThrottleCoversExistingAndNewReplicas() {
         TopicPartition foo = new TopicPartition("foo", 0);
         TopicPartition bar = new TopicPartition("foo", 1);
         TopicPartition stays = new TopicPartition("qux", 0);
@@ -140,8 +140,8 @@ final class ReassignmentPartsTest {
         assertEquals(Set.of(1, 2, 3, 4, 5), plan.brokers());
     }
 
-    private static String complaint(String... options) {
-        Optional<String> complaint = ReassignmentRules.complaint(Set.of(options)::contains);
-        return complaint.orElse("");
+    private static String validationError(String... options) {
+        Optional<String> validationError = ReassignmentValidator.validationError(Set.of(options)::contains);
+        return validationError.orElse("");
     }
 }

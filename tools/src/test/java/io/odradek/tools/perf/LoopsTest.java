@@ -27,23 +27,23 @@ final class LoopsTest {
     private long nowMs;
 
     /** Every look at the clock takes a millisecond. */
-    private final SendReport report =
-            new SendReport(new PrintWriter(out), new PrintWriter(err), 60_000, 0, () -> nowMs++);
+    private final ProducerPerfStats report =
+            new ProducerPerfStats(new PrintWriter(out), new PrintWriter(err), 60_000, 0, () -> nowMs++);
 
-    private static MockProducer<byte[], byte[]> producer(boolean answers) {
-        return new MockProducer<>(answers, null, new ByteArraySerializer(), new ByteArraySerializer());
+    private static MockProducer<byte[], byte[]> producer(boolean autoComplete) {
+        return new MockProducer<>(autoComplete, null, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static SendLoop loop(long records, long transactionMs) {
-        return new SendLoop("t", records, new Flow(-1), Payloads.cycle(2), Payloads.numbers(), transactionMs);
+    private static ProducerPerfLoop loop(long records, long transactionMs) {
+        return new ProducerPerfLoop("t", records, new ThroughputThrottler(-1), Payloads.cycle(2), Payloads.numbers(), transactionMs);
     }
 
     @Test
-    void recordsGoOutInTurn() throws InterruptedException {
+    void recordsAreSentInOrder() throws InterruptedException {
         try (MockProducer<byte[], byte[]> producer = producer(true)) {
             loop(3, 0).run(producer, report);
             assertTrue(report.end());
@@ -76,9 +76,9 @@ final class LoopsTest {
     }
 
     @Test
-    void theReaderStopsWhenItHasEnough() {
+    void theConsumerStopsWhenItHasEnough() {
         try (MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest")) {
-            ConsumeLoop loop = new ConsumeLoop();
+            ConsumerPerfLoop loop = new ConsumerPerfLoop();
             consumer.subscribe(List.of("t"), loop);
             consumer.schedulePollTask(() -> {
                 consumer.rebalance(List.of(PARTITION));
@@ -87,17 +87,17 @@ final class LoopsTest {
                     consumer.addRecord(new ConsumerRecord<>("t", 0, i, new byte[1], new byte[9]));
                 }
             });
-            List<Progress> shown = new ArrayList<>();
-            Progress end = loop.run(consumer, 3, 10_000, 0, (_, now) -> shown.add(now));
+            List<ConsumerProgress> shown = new ArrayList<>();
+            ConsumerProgress end = loop.run(consumer, 3, 10_000, 0, (_, now) -> shown.add(now));
             assertEquals(5, end.records());
             assertEquals(List.of(end), shown);
         }
     }
 
     @Test
-    void theReaderStopsWhenNothingComes() {
+    void theConsumerStopsWhenIdle() {
         try (MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest")) {
-            ConsumeLoop loop = new ConsumeLoop();
+            ConsumerPerfLoop loop = new ConsumerPerfLoop();
             consumer.subscribe(List.of("t"), loop);
             assertEquals(0, loop.run(consumer, 3, 20, 1, (_, _) -> {}).records());
         }

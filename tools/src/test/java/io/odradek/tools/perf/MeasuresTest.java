@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +19,7 @@ final class MeasuresTest {
     void percentilesAreThoseOfTheSortedLatencies() {
         long seed = Long.getLong("odradek.firstSeed", 1);
         SplittableRandom random = new SplittableRandom(seed);
-        Latencies latencies = new Latencies();
+        PerfLatencyHistogram latencies = new PerfLatencyHistogram();
         int[] all = random.ints(10_007, 0, 15_000).toArray();
         Arrays.stream(all).forEach(latencies::add);
         Arrays.sort(all);
@@ -32,28 +32,28 @@ final class MeasuresTest {
     @Test
     void longLatenciesAreRoundedDownALittle() {
         for (int ms : new int[] {16_383, 16_384, 16_385, 120_001, 3_600_000, Integer.MAX_VALUE}) {
-            Latencies one = new Latencies();
+            PerfLatencyHistogram one = new PerfLatencyHistogram();
             one.add(ms);
             assertEquals(ms, one.percentileMs(0.5), ms / 8192.0);
         }
-        Latencies beyond = new Latencies();
+        PerfLatencyHistogram beyond = new PerfLatencyHistogram();
         beyond.add(Long.MAX_VALUE);
         assertEquals(Integer.MAX_VALUE, beyond.percentileMs(0.5), Integer.MAX_VALUE / 8192.0);
     }
 
     @Test
     void withoutLatenciesThePercentilesAreZero() {
-        assertEquals(0, new Latencies().percentileMs(0.999));
+        assertEquals(0, new PerfLatencyHistogram().percentileMs(0.999));
     }
 
     @Test
-    void recordsFlowAsFastAsAsked() {
-        Flow ten = new Flow(10);
+    void recordsAreThrottledToTheTargetRate() {
+        ThroughputThrottler ten = new ThroughputThrottler(10);
         assertEquals(0, ten.waitNanos(0, 0));
         assertEquals(TimeUnit.MILLISECONDS.toNanos(100), ten.waitNanos(1, 0));
         assertEquals(0, ten.waitNanos(1, TimeUnit.SECONDS.toNanos(1)));
-        assertEquals(0, new Flow(100_000).waitNanos(1, 0), "not worth sleeping");
-        assertEquals(0, new Flow(-1).waitNanos(Long.MAX_VALUE, 0));
+        assertEquals(0, new ThroughputThrottler(100_000).waitNanos(1, 0), "not worth sleeping");
+        assertEquals(0, new ThroughputThrottler(-1).waitNanos(Long.MAX_VALUE, 0));
     }
 
     @Test
@@ -67,19 +67,19 @@ final class MeasuresTest {
     }
 
     @Test
-    void keysAreNumbersInTurn() {
+    void keysCycleThroughTheirRange() {
         Payloads keys = Payloads.cycle(2);
         assertEquals("0 1 0", text(keys.of(0)) + " " + text(keys.of(1)) + " " + text(keys.of(2)));
         assertEquals("12", text(Payloads.numbers().of(12)));
     }
 
     @Test
-    void aFilesPartsAreBetweenItsDelimiters() {
+    void aPayloadFileIsSplitAtItsDelimiters() {
         List<byte[]> lines = Payloads.split("eins\r\nzwei\n\ndrei\n", "\\r?\\n");
         assertEquals(4, lines.size());
         assertArrayEquals("zwei".getBytes(StandardCharsets.UTF_8), lines.get(1));
         assertEquals(2, Payloads.split("a;b", ";").size());
-        assertThrows(Failure.class, () -> Payloads.split("a;b", "["));
+        assertThrows(CommandException.class, () -> Payloads.split("a;b", "["));
     }
 
     private static String text(byte[] bytes) {

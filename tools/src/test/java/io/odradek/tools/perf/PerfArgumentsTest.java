@@ -3,7 +3,7 @@ package io.odradek.tools.perf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Ran;
+import io.odradek.tools.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PerfArgumentsTest {
     private static final String PRODUCE = "--bootstrap-server localhost:1 --topic t --throughput -1 --num-records 5 ";
 
-    private static Ran produce(String more) {
-        return Ran.run(new ProducerPerfCommand(), (PRODUCE + more).strip().split(" ", -1));
+    private static CommandResult produce(String more) {
+        return CommandResult.run(new ProducerPerfCommand(), (PRODUCE + more).strip().split(" ", -1));
     }
 
     @ParameterizedTest
@@ -31,24 +31,24 @@ final class PerfArgumentsTest {
                     --record-size 4 --producer-props acks | Invalid property: acks; one has the form key=value
                     --record-size 4 --producer-props a=b --topick t | Invalid property: --topick; one has the form key=value
                     """)
-    void aProducersMistakesAreNamed(String arguments, String complaint) {
-        Ran ran = produce(arguments);
-        assertEquals(1, ran.status());
-        assertEquals(complaint, ran.complaint());
+    void invalidProducerArgumentsAreReported(String arguments, String validationError) {
+        CommandResult result = produce(arguments);
+        assertEquals(1, result.status());
+        assertEquals(validationError, result.firstErrorLine());
     }
 
     @Test
-    void aPayloadFileMustHaveSomething(@TempDir Path folder) throws IOException {
-        Path empty = Files.createFile(folder.resolve("empty.txt"));
+    void aPayloadFileMustNotBeEmpty(@TempDir Path directory) throws IOException {
+        Path empty = Files.createFile(directory.resolve("empty.txt"));
         assertEquals(
                 "The payload file %s is empty".formatted(empty),
-                produce("--payload-file " + empty).complaint());
-        Path missing = folder.resolve("missing.txt");
+                produce("--payload-file " + empty).firstErrorLine());
+        Path missing = directory.resolve("missing.txt");
         assertEquals(
                 "Unable to read file " + missing,
-                produce("--payload-file " + missing).complaint());
-        Path blank = Files.writeString(folder.resolve("blank.txt"), "\n\n");
-        assertTrue(produce("--payload-file " + blank).complaint().endsWith("nothing but delimiters"));
+                produce("--payload-file " + missing).firstErrorLine());
+        Path blank = Files.writeString(directory.resolve("blank.txt"), "\n\n");
+        assertTrue(produce("--payload-file " + blank).firstErrorLine().endsWith("nothing but delimiters"));
     }
 
     @ParameterizedTest
@@ -60,10 +60,10 @@ final class PerfArgumentsTest {
                     --topic t --num-records 5               | Missing required argument "[bootstrap-server]"
                     --topic t --num-records 5 --date-format q | --date-format q: Illegal pattern character 'q'
                     """)
-    void aConsumersMistakesAreNamed(String arguments, String complaint) {
-        Ran ran = Ran.run(new ConsumerPerfCommand(), arguments.split(" ", -1));
-        assertEquals(1, ran.status());
-        assertEquals(complaint, ran.complaint());
+    void invalidConsumerArgumentsAreReported(String arguments, String validationError) {
+        CommandResult result = CommandResult.run(new ConsumerPerfCommand(), arguments.split(" ", -1));
+        assertEquals(1, result.status());
+        assertEquals(validationError, result.firstErrorLine());
     }
 
     @ParameterizedTest
@@ -74,9 +74,9 @@ final class PerfArgumentsTest {
                     localhost:1 t x 1 10     | Cannot parse argument 'x' of option num-records
                     --bootstrap-server a:1   | Missing required argument "[topic]"
                     """)
-    void theLatencyCommandTakesItsArgumentsWithAndWithoutNames(String arguments, String complaint) {
-        Ran ran = Ran.run(new EndToEndLatencyCommand(), arguments.split(" ", -1));
-        assertEquals(1, ran.status());
-        assertEquals(complaint, ran.complaint());
+    void theLatencyCommandTakesItsArgumentsWithAndWithoutNames(String arguments, String validationError) {
+        CommandResult result = CommandResult.run(new EndToEndLatencyCommand(), arguments.split(" ", -1));
+        assertEquals(1, result.status());
+        assertEquals(validationError, result.firstErrorLine());
     }
 }

@@ -18,13 +18,13 @@ final class ReportsTest {
     private final StringWriter err = new StringWriter();
     private long nowMs;
 
-    private SendReport report(long warmup) {
-        return new SendReport(new PrintWriter(out), new PrintWriter(err), 1000, warmup, () -> nowMs);
+    private ProducerPerfStats report(long warmup) {
+        return new ProducerPerfStats(new PrintWriter(out), new PrintWriter(err), 1000, warmup, () -> nowMs);
     }
 
     @Test
-    void aProducersLinesTellOfTheIntervalAndOfAll() {
-        SendReport report = report(0);
+    void aProducerPrintsIntervalLinesAndASummary() {
+        ProducerPerfStats report = report(0);
         for (int i = 0; i < 4; i++) {
             nowMs += 500;
             report.written(1 << 20, nowMs - 10L * i);
@@ -38,8 +38,8 @@ final class ReportsTest {
     }
 
     @Test
-    void afterTheWarmupASecondSumBegins() {
-        SendReport report = report(1);
+    void aSteadyStateSummaryFollowsTheWarmup() {
+        ProducerPerfStats report = report(1);
         nowMs = 900;
         report.written(100, 0);
         for (int i = 0; i < 2; i++) {
@@ -57,25 +57,25 @@ final class ReportsTest {
     }
 
     @Test
-    void aRunIsHopelessOnlyUntilOneRecordIsWritten() {
-        SendReport report = report(0);
-        assertFalse(report.hopeless());
+    void aRunHasOnlyFailuresUntilOneRecordIsWritten() {
+        ProducerPerfStats report = report(0);
+        assertFalse(report.hasOnlyFailures());
         report.failed(new TimeoutException("no such topic"));
-        assertTrue(report.hopeless());
+        assertTrue(report.hasOnlyFailures());
         report.written(1, 0);
-        assertFalse(report.hopeless());
+        assertFalse(report.hasOnlyFailures());
         report.failed(new TimeoutException("another"));
         assertFalse(report.end());
         assertEquals("no such topic\n2 records were not written.\n", err.toString());
     }
 
     @Test
-    void aConsumersLinesTellOfAllAndOfTheRates() {
+    void aConsumerPrintsTotalsAndRates() {
         SimpleDateFormat format = new SimpleDateFormat("HH:mm:ss:SSS", Locale.ROOT);
         format.setTimeZone(TimeZone.getTimeZone("UTC"));
-        Progress start = new Progress(0, 0, 0, 0);
-        Progress middle = new Progress(4000, 2 << 20, 1000, 3000);
-        Progress end = new Progress(5000, 4 << 20, 3000, 3000);
+        ConsumerProgress start = new ConsumerProgress(0, 0, 0, 0);
+        ConsumerProgress middle = new ConsumerProgress(4000, 2 << 20, 1000, 3000);
+        ConsumerProgress end = new ConsumerProgress(5000, 4 << 20, 3000, 3000);
         assertEquals(
                 "00:00:00:000, 00:00:05:000, 4.0000, 0.8000, 3000, 600.0000, 3000, 2000, 2.0000, 1500.0000",
                 end.line(start, format));

@@ -149,7 +149,7 @@ final class PluginHostTest {
                         "listener.name.other.ssl.key.password", "other",
                         "sasl.oauthbearer.expected.audience", "a,b",
                         "vendor.url", "u"))
-                .ofListener("CLIENT");
+                .forListener("CLIENT");
         assertEquals(new Password("own"), configs.get("ssl.key.password"));
         assertEquals(List.of("a", "b"), configs.get("sasl.oauthbearer.expected.audience"));
         assertEquals("DEFAULT", configs.get("ssl.principal.mapping.rules"));
@@ -173,10 +173,10 @@ final class PluginHostTest {
     }
 
     @Test
-    void allowedPathsRestrictsTheFileProvider(@TempDir Path folder) throws IOException {
-        Path allowed = Files.createDirectory(folder.resolve("allowed"));
+    void allowedPathsRestrictsTheFileProvider(@TempDir Path directory) throws IOException {
+        Path allowed = Files.createDirectory(directory.resolve("allowed"));
         Path inside = Files.writeString(allowed.resolve("secrets"), "password=inside");
-        Path outside = Files.writeString(folder.resolve("secrets"), "password=outside");
+        Path outside = Files.writeString(directory.resolve("secrets"), "password=outside");
         var provider = new ConfigProviderAdapter(
                 "file",
                 Map.of(

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Ran;
-import io.odradek.tools.partitions.Placement;
+import io.odradek.tools.cli.CommandResult;
+import io.odradek.tools.partitions.PartitionPlacement;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -28,79 +28,79 @@ final class RollPartsTest {
     private final Set<Integer> serving = new HashSet<>(ALL);
     private final Map<Integer, Long> voters = new HashMap<>(Map.of(1, NOW, 2, NOW, 3, NOW));
 
-    private static Member node(int id) {
-        return new Member(id, "", 0, true, true);
+    private static RollNode node(int id) {
+        return new RollNode(id, "", 0, true, true);
     }
 
     /** Node 1 is the active controller; two replicas must be in sync. */
-    private Snapshot with(List<Integer> replicas, List<Integer> isr) {
-        return new Snapshot(
-                Map.of(), serving, 1, voters, Map.of(P, new Placement(replicas, isr, isr.getFirst())), Map.of("t", 2));
+    private RollSnapshot with(List<Integer> replicas, List<Integer> isr) {
+        return new RollSnapshot(
+                Map.of(), serving, 1, voters, Map.of(P, new PartitionPlacement(replicas, isr, isr.getFirst())), Map.of("t", 2));
     }
 
     @Test
-    void whatIsDownComesFirstAndTheActiveControllerLast() {
+    void downNodesComeFirstAndTheActiveControllerLast() {
         serving.remove(3);
         assertEquals(List.of(node(3), node(2), node(1)), with(ALL, ALL).order(List.of(node(1), node(2), node(3))));
     }
 
     @Test
     void aNodeWaitsWhileAPartitionNeedsIt() {
-        assertTrue(with(ALL, ALL).obstacle(node(2)).isEmpty());
-        assertTrue(with(ALL, List.of(1, 2)).obstacle(node(2)).orElseThrow().contains("t-0"));
-        assertTrue(with(ALL, List.of(1, 2)).obstacle(node(3)).isEmpty());
+        assertTrue(with(ALL, ALL).blocker(node(2)).isEmpty());
+        assertTrue(with(ALL, List.of(1, 2)).blocker(node(2)).orElseThrow().contains("t-0"));
+        assertTrue(with(ALL, List.of(1, 2)).blocker(node(3)).isEmpty());
         serving.remove(3);
-        assertTrue(with(ALL, ALL).obstacle(node(2)).isPresent(), "a fenced broker does not count");
+        assertTrue(with(ALL, ALL).blocker(node(2)).isPresent(), "a fenced broker does not count");
     }
 
     @Test
     void aNodeWaitsWhileTheQuorumNeedsIt() {
         voters.put(3, NOW - 5_000);
-        assertTrue(with(ALL, ALL).obstacle(node(2)).orElseThrow().contains("controllers [3]"));
-        assertTrue(with(ALL, ALL).obstacle(node(3)).isEmpty());
+        assertTrue(with(ALL, ALL).blocker(node(2)).orElseThrow().contains("controllers [3]"));
+        assertTrue(with(ALL, ALL).blocker(node(3)).isEmpty());
         voters.putAll(Map.of(4, NOW, 5, NOW));
-        assertTrue(with(ALL, ALL).obstacle(node(2)).isEmpty());
+        assertTrue(with(ALL, ALL).blocker(node(2)).isEmpty());
     }
 
     @Test
-    void aNodeThatIsDownMayBeStartedThoughTheQuorumIsShort() {
+    void downNodeMayBeStartedWhileTheQuorumIsDegraded() {
         voters.putAll(Map.of(2, -1L, 3, -1L, 4, NOW, 5, NOW));
         serving.removeAll(Set.of(2, 3));
-        assertTrue(with(ALL, List.of(1)).obstacle(node(2)).isEmpty());
+        assertTrue(with(ALL, List.of(1)).blocker(node(2)).isEmpty());
     }
 
     @Test
-    void whatNeverHasAReplicaToSpareIsDowntimeAndMustStillBeWhole() {
+    void partitionWithoutRedundancyMeansDowntimeAndMustBeFullyInSync() {
         var two = List.of(1, 2);
         assertTrue(with(two, two).downtime(node(2)).isPresent());
         assertTrue(with(two, two).downtime(node(3)).isEmpty());
-        assertTrue(with(two, two).obstacle(node(2)).isEmpty());
-        assertTrue(with(two, List.of(2)).obstacle(node(2)).isPresent());
+        assertTrue(with(two, two).blocker(node(2)).isEmpty());
+        assertTrue(with(two, List.of(2)).blocker(node(2)).isPresent());
         voters.remove(3);
         assertTrue(with(ALL, ALL).downtime(node(2)).orElseThrow().contains("quorum of 2"));
     }
 
     @Test
-    void aNodeIsBackWhenItsNewLifeIsInTheQuorumAndInSync() {
+    void nodeHasRecoveredWhenItsNewIncarnationIsInTheQuorumAndInSync() {
         assertEquals(
-                Optional.of("it to catch up with the quorum"), with(ALL, ALL).lack(node(2), NOW));
+                Optional.of("it to catch up with the quorum"), with(ALL, ALL).pendingRecovery(node(2), NOW));
         assertEquals(
-                Optional.of("it to be in sync in t-0"), with(ALL, List.of(1, 3)).lack(node(2), NOW - 1));
-        assertEquals(Optional.empty(), with(ALL, ALL).lack(node(2), NOW - 1));
-        assertEquals(List.of(P), with(ALL, List.of(2, 1)).owed(node(1)));
+                Optional.of("it to be in sync in t-0"), with(ALL, List.of(1, 3)).pendingRecovery(node(2), NOW - 1));
+        assertEquals(Optional.empty(), with(ALL, ALL).pendingRecovery(node(2), NOW - 1));
+        assertEquals(List.of(P), with(ALL, List.of(2, 1)).preferredButNotLed(node(1)));
     }
 
     @Test
     void aClosedConnectionIsNoRestartButAClosedPortIs() throws Exception {
         var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         server.setSoTimeout(60_000);
-        try (var watch = new PortWatch(server.getInetAddress().getHostAddress(), server.getLocalPort())) {
+        try (var watch = new PortMonitor(server.getInetAddress().getHostAddress(), server.getLocalPort())) {
             server.accept().close();
             try (var _ = server.accept();
                     server) {
                 assertFalse(watch.sawClosed());
             }
-            new Waiting(Duration.ofSeconds(60), _ -> {})
+            new ConditionWaiter(Duration.ofSeconds(60), _ -> {})
                     .until(Duration.ZERO, () -> Optional.of("the watch").filter(_ -> !watch.sawClosed()));
         }
     }
@@ -111,9 +111,9 @@ final class RollPartsTest {
         "--dry-run --nodes one,takes ids",
         "--dry-run --timeout-seconds 0,1 or more"
     })
-    void nonsenseIsRefusedByCause(String args, String cause) {
-        Ran ran = Ran.run(new RollingRestartCommand(), args.split(" "));
-        assertEquals(1, ran.status());
-        assertTrue(ran.complaint().contains(cause), ran.err());
+    void invalidArgumentsAreRejectedWithTheReason(String args, String cause) {
+        CommandResult result = CommandResult.run(new RollingRestartCommand(), args.split(" "));
+        assertEquals(1, result.status());
+        assertTrue(result.firstErrorLine().contains(cause), result.err());
     }
 }

@@ -11,7 +11,7 @@ import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
-import io.odradek.tools.cli.Ran;
+import io.odradek.tools.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +35,8 @@ class StorageCommandTest {
 
     private final Disk disk = new NioDisk();
 
-    private static Ran storage(String... args) {
-        return Ran.run(new StorageCommand(), args);
+    private static CommandResult storage(String... args) {
+        return CommandResult.run(new StorageCommand(), args);
     }
 
     /**
@@ -54,7 +54,7 @@ class StorageCommandTest {
         return Files.writeString(temp.resolve("server.properties"), text + String.join("\n", more) + "\n");
     }
 
-    private Ran format(Path config, String... more) {
+    private CommandResult format(Path config, String... more) {
         String[] args = new String[5 + more.length];
         System.arraycopy(new String[] {"format", "-t", CLUSTER, "-c", config.toString()}, 0, args, 0, 5);
         System.arraycopy(more, 0, args, 5, more.length);
@@ -63,17 +63,17 @@ class StorageCommandTest {
 
     @Test
     void randomUuidPrintsAUuid() {
-        Ran ran = storage("random-uuid");
-        assertEquals(0, ran.status());
-        KafkaUuid.parse(ran.out().strip());
+        CommandResult result = storage("random-uuid");
+        assertEquals(0, result.status());
+        KafkaUuid.parse(result.out().strip());
     }
 
     @Test
     void formattingWritesMetaPropertiesAndSaysSo() throws IOException {
-        Ran ran = format(config());
-        assertEquals(0, ran.status(), ran.err());
+        CommandResult result = format(config());
+        assertEquals(0, result.status(), result.err());
         Path data = temp.resolve("data");
-        assertEquals("Formatting metadata directory %s with metadata.version 4.4-IV2.%n".formatted(data), ran.out());
+        assertEquals("Formatting metadata directory %s with metadata.version 4.4-IV2.%n".formatted(data), result.out());
         MetaProperties meta = MetaProperties.read(disk, data).orElseThrow();
         assertEquals(CLUSTER, meta.clusterId());
         assertEquals(1, meta.nodeId());
@@ -85,12 +85,12 @@ class StorageCommandTest {
         Path one = temp.resolve("one");
         Path two = temp.resolve("two");
         Path metadata = temp.resolve("metadata");
-        Ran ran = format(config("log.dirs=" + one + "," + two, "metadata.log.dir=" + metadata));
+        CommandResult result = format(config("log.dirs=" + one + "," + two, "metadata.log.dir=" + metadata));
         assertEquals("""
                 Formatting data directory %s with metadata.version 4.4-IV2.
                 Formatting data directory %s with metadata.version 4.4-IV2.
                 Formatting metadata directory %s with metadata.version 4.4-IV2.
-                """.formatted(one, two, metadata), ran.out());
+                """.formatted(one, two, metadata), result.out());
         MetaProperties first = MetaProperties.read(disk, one).orElseThrow();
         MetaProperties second = MetaProperties.read(disk, two).orElseThrow();
         MetaProperties third = MetaProperties.read(disk, metadata).orElseThrow();
@@ -99,34 +99,34 @@ class StorageCommandTest {
     }
 
     @Test
-    void whatApacheKafkaLeftIsNeitherFormattedNorCalledUnformatted() throws IOException {
+    void apacheKafkaDataIsNeitherFormattedNorReportedAsUnformatted() throws IOException {
         Path data = temp.resolve("data");
         Path partition = Files.createDirectories(data.resolve("orders-0"));
         Files.writeString(partition.resolve("00000000000000000000.log"), "records");
         Path config = config("log.dirs=" + temp.resolve("new") + "," + data);
-        for (Ran ran : List.of(
+        for (CommandResult result : List.of(
                 format(config), format(config, "--ignore-formatted"), storage("info", "-c", config.toString()))) {
-            assertEquals(1, ran.status());
-            String said = ran.out() + ran.err();
-            assertTrue(said.contains(data + " holds the data of Apache Kafka"), said);
-            assertFalse(said.contains(data + " is not formatted"), said);
+            assertEquals(1, result.status());
+            String output = result.out() + result.err();
+            assertTrue(output.contains(data + " holds the data of Apache Kafka"), output);
+            assertFalse(output.contains(data + " is not formatted"), output);
         }
         assertEquals(List.of(partition), disk.list(data));
         assertFalse(disk.exists(temp.resolve("new")));
     }
 
     @Test
-    void formattingTwiceIsRefusedUnlessTheFormattedShallBeIgnored() throws IOException {
+    void formattingTwiceIsRefusedWithoutIgnoreFormatted() throws IOException {
         Path data = temp.resolve("data");
         format(config());
         MetaProperties before = MetaProperties.read(disk, data).orElseThrow();
-        Ran again = format(config());
+        CommandResult again = format(config());
         assertEquals(1, again.status());
         assertEquals(
                 "Log directory %s is already formatted. Use --ignore-formatted to ignore this directory and format the others."
                         .formatted(data),
-                again.complaint());
-        Ran ignoring = format(config(), "--ignore-formatted");
+                again.firstErrorLine());
+        CommandResult ignoring = format(config(), "--ignore-formatted");
         assertEquals(0, ignoring.status());
         assertEquals(
                 "All of the log directories are already formatted.",
@@ -138,20 +138,20 @@ class StorageCommandTest {
     void ignoringTheFormattedFormatsTheOthers() throws IOException {
         format(config());
         Path added = temp.resolve("added");
-        Ran ran = format(config("log.dirs=" + temp.resolve("data") + "," + added), "-g");
+        CommandResult result = format(config("log.dirs=" + temp.resolve("data") + "," + added), "-g");
         assertEquals(
                 "Formatting data directory %s with metadata.version 4.4-IV2.".formatted(added),
-                ran.out().strip());
+                result.out().strip());
     }
 
     @Test
-    void onlyANewNodeIsFormattedWhereADiskMayNotBeMounted() throws IOException {
+    void newNodeFlagLeavesAPossiblyUnmountedDiskUnformatted() throws IOException {
         Path added = temp.resolve("added");
         String two = "log.dirs=" + temp.resolve("data") + "," + added;
         format(config(), "--new-node");
-        Ran ran = format(config(two), "--new-node");
-        assertEquals(0, ran.status());
-        assertTrue(ran.out().contains(added + " is not formatted"), ran.out());
+        CommandResult result = format(config(two), "--new-node");
+        assertEquals(0, result.status());
+        assertTrue(result.out().contains(added + " is not formatted"), result.out());
         assertFalse(disk.exists(added.resolve("meta.properties")));
     }
 
@@ -159,32 +159,32 @@ class StorageCommandTest {
     void aDirectoryOfAnotherClusterOrNodeIsNeverTouched() throws IOException {
         format(config());
         Path file = temp.resolve("data/meta.properties");
-        Ran other = storage("format", "-g", "-t", "other", "-c", config().toString());
+        CommandResult other = storage("format", "-g", "-t", "other", "-c", config().toString());
         assertEquals(1, other.status());
         assertEquals(
-                "Invalid cluster.id in: %s. Expected other, but read %s".formatted(file, CLUSTER), other.complaint());
-        Ran node = format(config("node.id=2"), "-g");
-        assertEquals("Invalid node.id in: %s. Expected 2, but read 1".formatted(file), node.complaint());
+                "Invalid cluster.id in: %s. Expected other, but read %s".formatted(file, CLUSTER), other.firstErrorLine());
+        CommandResult node = format(config("node.id=2"), "-g");
+        assertEquals("Invalid node.id in: %s. Expected 2, but read 1".formatted(file), node.firstErrorLine());
     }
 
     @Test
     void aBrokenMetaPropertiesIsNamed() throws IOException {
         Path data = Files.createDirectory(temp.resolve("data"));
         Files.writeString(data.resolve("meta.properties"), "version=1\n");
-        Ran ran = format(config());
-        assertEquals(1, ran.status());
-        assertTrue(ran.complaint().startsWith(data.resolve("meta.properties").toString()));
+        CommandResult result = format(config());
+        assertEquals(1, result.status());
+        assertTrue(result.firstErrorLine().startsWith(data.resolve("meta.properties").toString()));
     }
 
     @Test
     void anUnusableDirectoryIsNamedWithTheReason() throws IOException {
         Files.writeString(temp.resolve("file"), "");
-        Ran ran = format(config("log.dirs=" + temp.resolve("file/below")));
-        assertEquals(1, ran.status());
+        CommandResult result = format(config("log.dirs=" + temp.resolve("file/below")));
+        assertEquals(1, result.status());
         assertTrue(
-                ran.complaint().startsWith("Log directory %s cannot be used".formatted(temp.resolve("file/below"))),
-                ran.err());
-        assertFalse(ran.err().contains("\tat "));
+                result.firstErrorLine().startsWith("Log directory %s cannot be used".formatted(temp.resolve("file/below"))),
+                result.err());
+        assertFalse(result.err().contains("\tat "));
     }
 
     @Test
@@ -192,19 +192,19 @@ class StorageCommandTest {
         Path locked = Files.createDirectory(temp.resolve("locked"));
         Files.setPosixFilePermissions(locked, PosixFilePermissions.fromString("r-xr-xr-x"));
         Assumptions.assumeFalse(Files.isWritable(locked), "root may write everywhere");
-        Ran ran = format(config("log.dirs=" + locked.resolve("below")));
-        assertEquals(1, ran.status());
+        CommandResult result = format(config("log.dirs=" + locked.resolve("below")));
+        assertEquals(1, result.status());
         assertTrue(
-                ran.complaint().contains("user %s has no permission".formatted(System.getProperty("user.name"))),
-                ran.err());
+                result.firstErrorLine().contains("user %s has no permission".formatted(System.getProperty("user.name"))),
+                result.err());
     }
 
     @Test
     void standaloneMakesThisControllerTheFirstVoter() throws IOException {
-        Ran ran = format(config("controller.quorum.voters="), "--standalone");
-        assertEquals(0, ran.status(), ran.err());
+        CommandResult result = format(config("controller.quorum.voters="), "--standalone");
+        assertEquals(0, result.status(), result.err());
         Path data = temp.resolve("data");
-        assertTrue(ran.out().startsWith("Formatting dynamic metadata voter directory " + data));
+        assertTrue(result.out().startsWith("Formatting dynamic metadata voter directory " + data));
         InitialVoters voters = InitialVoters.read(disk, data).orElseThrow();
         MetaProperties meta = MetaProperties.read(disk, data).orElseThrow();
         assertEquals(
@@ -213,27 +213,27 @@ class StorageCommandTest {
     }
 
     @Test
-    void aControllerThatKnowsNoOtherNeedsNoFlag() throws IOException {
-        Ran ran = format(config("controller.quorum.voters=", "controller.quorum.bootstrap.servers=localhost:9093"));
-        assertEquals(0, ran.status(), ran.err());
+    void soleBootstrapControllerNeedsNoFlag() throws IOException {
+        CommandResult result = format(config("controller.quorum.voters=", "controller.quorum.bootstrap.servers=localhost:9093"));
+        assertEquals(0, result.status(), result.err());
         assertTrue(InitialVoters.read(disk, temp.resolve("data")).isPresent());
     }
 
     @Test
-    void aControllerOfADynamicQuorumMustSayHowItBegins() throws IOException {
-        Ran ran = format(
+    void controllerOfADynamicQuorumNeedsABootstrapFlag() throws IOException {
+        CommandResult result = format(
                 config("controller.quorum.voters=", "controller.quorum.bootstrap.servers=localhost:9093,other:9093"));
-        assertEquals(1, ran.status());
+        assertEquals(1, result.status());
         assertEquals(
                 "Because controller.quorum.voters is not set on this controller, you must specify one of the following: --standalone, --initial-controllers, or --no-initial-controllers.",
-                ran.complaint());
+                result.firstErrorLine());
     }
 
     @Test
     void initialControllersGiveTheNodeItsDirectoryId() throws IOException {
         String list = "1@localhost:9093:" + DIRECTORY + ",2@b:9093:MvDxzVmcRsaTz33bUuRU6A";
-        Ran ran = format(config("controller.quorum.voters="), "--initial-controllers", list);
-        assertEquals(0, ran.status(), ran.err());
+        CommandResult result = format(config("controller.quorum.voters="), "--initial-controllers", list);
+        assertEquals(0, result.status(), result.err());
         Path data = temp.resolve("data");
         assertEquals(
                 DIRECTORY,
@@ -243,14 +243,14 @@ class StorageCommandTest {
 
     /** With the example of RFC 7677. */
     @Test
-    void theFirstUsersAreKeptWithoutTheirPasswords() throws IOException {
-        Ran ran = format(
+    void initialUsersAreStoredWithoutTheirPasswords() throws IOException {
+        CommandResult result = format(
                 config(),
                 "-S",
                 "SCRAM-SHA-256=[name=user, password=pencil, salt=W22ZaJ0SNY7soEsUEjb6gQ==]",
                 "--add-scram",
                 "SCRAM-SHA-512=[name=\"anna, of the house\",password=\"a,b=c\",iterations=8192]");
-        assertEquals(0, ran.status(), ran.err());
+        assertEquals(0, result.status(), result.err());
         List<InitialUsers.User> users =
                 InitialUsers.read(disk, temp.resolve("data")).users();
         assertEquals(
@@ -271,8 +271,8 @@ class StorageCommandTest {
     @Test
     void aNodeThatIsNotOfTheInitialControllersGetsTheListToo() throws IOException {
         String list = "2@b:9093:MvDxzVmcRsaTz33bUuRU6A";
-        Ran ran = format(config("controller.quorum.voters="), "-I", list);
-        assertTrue(ran.out().startsWith("Formatting dynamic metadata directory"), ran.out());
+        CommandResult result = format(config("controller.quorum.voters="), "-I", list);
+        assertTrue(result.out().startsWith("Formatting dynamic metadata directory"), result.out());
         assertTrue(InitialVoters.read(disk, temp.resolve("data")).isPresent());
     }
 
@@ -296,49 +296,49 @@ class StorageCommandTest {
                 "-S SCRAM-SHA-256=[name=a,password] | --add-scram cannot be read from its 8th sign",
                 "-x | x is not a recognized option",
             })
-    void whatCannotBeIsRefusedAndNothingIsWritten(String args, String complaint) throws IOException {
-        Ran ran = format(config(), args.split(" ", -1));
-        assertEquals(1, ran.status());
-        assertTrue(ran.complaint().startsWith(complaint), ran.err());
+    void invalidOptionsAreRejectedAndNothingIsWritten(String args, String expectedError) throws IOException {
+        CommandResult result = format(config(), args.split(" ", -1));
+        assertEquals(1, result.status());
+        assertTrue(result.firstErrorLine().startsWith(expectedError), result.err());
         assertFalse(Files.exists(temp.resolve("data")));
     }
 
     @Test
     void onlyAControllerCanStandAlone() throws IOException {
-        Ran ran = format(
+        CommandResult result = format(
                 config(
                         "process.roles=broker",
                         "controller.quorum.voters=",
                         "controller.quorum.bootstrap.servers=a:9093"),
                 "-s");
-        assertEquals("You can only use --standalone on a controller.", ran.complaint());
+        assertEquals("You can only use --standalone on a controller.", result.firstErrorLine());
     }
 
     @Test
     void aBrokerNeedsNoFlag() throws IOException {
-        Ran ran = format(config(
+        CommandResult result = format(config(
                 "process.roles=broker", "controller.quorum.voters=", "controller.quorum.bootstrap.servers=a:9093"));
-        assertEquals(0, ran.status(), ran.err());
+        assertEquals(0, result.status(), result.err());
     }
 
     @Test
     void missingArgumentsAndFilesAreNamed() throws IOException {
         assertEquals(
                 "Missing required argument \"[cluster-id]\"",
-                storage("format", "-c", config().toString()).complaint());
+                storage("format", "-c", config().toString()).firstErrorLine());
         assertEquals(
                 "Missing required argument \"[config]\"",
-                storage("format", "-t", "x").complaint());
+                storage("format", "-t", "x").firstErrorLine());
         Path none = temp.resolve("none");
-        assertEquals("The file " + none + " does not exist", format(none).complaint());
-        assertTrue(storage().complaint().startsWith("Say what to do"));
+        assertEquals("The file " + none + " does not exist", format(none).firstErrorLine());
+        assertTrue(storage().firstErrorLine().startsWith("Say what to do"));
     }
 
     @Test
     void aClusterIdIsOneWord() throws IOException {
-        Ran ran = storage("format", "-t", "two words", "-c", config().toString());
-        assertEquals(1, ran.status());
-        assertTrue(ran.complaint().startsWith("The cluster id 'two words' is not usable"));
+        CommandResult result = storage("format", "-t", "two words", "-c", config().toString());
+        assertEquals(1, result.status());
+        assertTrue(result.firstErrorLine().startsWith("The cluster id 'two words' is not usable"));
         assertEquals(
                 0,
                 storage("format", "-t", "any-word_1", "-c", config().toString()).status());
@@ -346,16 +346,16 @@ class StorageCommandTest {
 
     @Test
     void aNoteSaysThatFeatureLevelsChangeNothing() throws IOException {
-        Ran ran = format(config(), "-r", "3.9-IV0");
-        assertEquals(0, ran.status());
-        assertTrue(ran.out().strip().endsWith("with metadata.version 3.9-IV0."));
-        assertTrue(ran.err().startsWith("Note: the feature levels are valid"));
+        CommandResult result = format(config(), "-r", "3.9-IV0");
+        assertEquals(0, result.status());
+        assertTrue(result.out().strip().endsWith("with metadata.version 3.9-IV0."));
+        assertTrue(result.err().startsWith("Note: the feature levels are valid"));
     }
 
     @Test
     void infoShowsDirectoriesMetadataAndProblems() throws IOException {
         Path data = temp.resolve("data");
-        Ran before = storage("info", "-c", config().toString());
+        CommandResult before = storage("info", "-c", config().toString());
         assertEquals(1, before.status());
         assertEquals("Found problem:%n  %s does not exist%n%n".formatted(data), before.out());
         Files.createDirectory(data);
@@ -363,7 +363,7 @@ class StorageCommandTest {
         format(config());
         String id =
                 KafkaUuid.print(MetaProperties.read(disk, data).orElseThrow().directoryId());
-        Ran after = storage("info", "-c", config().toString());
+        CommandResult after = storage("info", "-c", config().toString());
         assertEquals(0, after.status());
         assertEquals("""
                 Found log directory:
@@ -384,14 +384,14 @@ class StorageCommandTest {
                 "x",
                 "-c",
                 config("log.dirs=" + other, "node.id=2").toString());
-        Ran ran = storage(
+        CommandResult result = storage(
                 "info",
                 "-c",
                 config("log.dirs=" + temp.resolve("data") + "," + other).toString());
-        assertEquals(1, ran.status());
-        assertTrue(ran.out().contains("Mismatched cluster IDs between storage directories."));
-        assertTrue(ran.out().contains("Mismatched node IDs between storage directories."));
-        Ran wrongNode = storage("info", "-c", config("node.id=9").toString());
+        assertEquals(1, result.status());
+        assertTrue(result.out().contains("Mismatched cluster IDs between storage directories."));
+        assertTrue(result.out().contains("Mismatched node IDs between storage directories."));
+        CommandResult wrongNode = storage("info", "-c", config("node.id=9").toString());
         assertTrue(wrongNode.out().contains("belong to node 1, but node.id"), wrongNode.out());
     }
 
@@ -421,7 +421,7 @@ class StorageCommandTest {
                         .out());
         assertEquals(
                 "Unknown feature: x",
-                storage("feature-dependencies", "-f", "x=1").complaint());
+                storage("feature-dependencies", "-f", "x=1").firstErrorLine());
     }
 
     @Test

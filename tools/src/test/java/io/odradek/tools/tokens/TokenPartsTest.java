@@ -14,24 +14,24 @@ import org.junit.jupiter.api.Test;
 /** The words are those of Apache's kafka-delegation-tokens 4.4.0. */
 final class TokenPartsTest {
 
-    private static String complaint(String... given) {
-        return TokenRules.complaint(Set.of(given)::contains).orElse("");
+    private static String validationError(String... given) {
+        return TokenOptionValidator.validationError(Set.of(given)::contains).orElse("");
     }
 
     @Test
-    void whatDoesNotGoTogetherIsSaid() {
-        assertEquals("", complaint("bootstrap-server", "command-config", "describe"));
-        assertEquals("", complaint("bootstrap-server", "command-config", "create", "max-life-time-period"));
+    void conflictingOptionsAreReported() {
+        assertEquals("", validationError("bootstrap-server", "command-config", "describe"));
+        assertEquals("", validationError("bootstrap-server", "command-config", "create", "max-life-time-period"));
         assertEquals(
                 "Command must include exactly one action: --create, --renew, --expire or --describe",
-                complaint("create", "describe"));
-        assertEquals("Missing required argument \"[command-config]\"", complaint("bootstrap-server", "describe"));
+                validationError("create", "describe"));
+        assertEquals("Missing required argument \"[command-config]\"", validationError("bootstrap-server", "describe"));
         assertEquals(
                 "Missing required argument \"[renew-time-period]\"",
-                complaint("bootstrap-server", "command-config", "renew", "hmac", "expiry-time-period"));
+                validationError("bootstrap-server", "command-config", "renew", "hmac", "expiry-time-period"));
         assertEquals(
                 "Option \"[expire]\" can't be used with option \"[owner-principal]\"",
-                complaint(
+                validationError(
                         "bootstrap-server",
                         "command-config",
                         "expire",

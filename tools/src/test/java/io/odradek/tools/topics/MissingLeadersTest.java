@@ -21,33 +21,33 @@ final class MissingLeadersTest {
     }
 
     @Test
-    void aPartitionWithALeaderIsNoneOfThem() {
+    void aPartitionWithALeaderIsIgnored() {
         missing.add("t", partition(0, ONE));
         assertTrue(missing.isEmpty());
     }
 
     @Test
-    void whoIsDownIsToBeStarted() {
+    void aStoppedEligibleReplicaMustBeStarted() {
         for (int i = 0; i < 5; i++) {
             missing.add("t", partition(i, null, ONE));
         }
         assertEquals(
                 List.of(
                         "t-0, t-1, t-2 and 2 more have no leader: broker 1 had all records and is not running. Start it, or give up what only they have: kafka-leader-election.sh --election-type unclean"),
-                missing.sentences(Set.of(2)));
+                missing.messages(Set.of(2)));
     }
 
     @Test
-    void whoRunsHasAnotherDisk() {
+    void aRunningEligibleReplicaPointsToItsDisk() {
         missing.add("t", partition(0, null, ONE));
-        String sentence = missing.sentences(Set.of(1, 2)).getFirst();
+        String sentence = missing.messages(Set.of(1, 2)).getFirst();
         assertTrue(sentence.startsWith("t-0 has no leader: the log directory in which broker 1 "));
     }
 
     @Test
-    void eachReasonIsSaidByItself() {
+    void eachReasonGetsItsOwnMessage() {
         missing.add("t", partition(0, null, ONE));
         missing.add("t", partition(1, null));
-        assertEquals(2, missing.sentences(Set.of()).size());
+        assertEquals(2, missing.messages(Set.of()).size());
     }
 }

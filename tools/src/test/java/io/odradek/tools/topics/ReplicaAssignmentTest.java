@@ -3,7 +3,7 @@ package io.odradek.tools.topics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,8 @@ class ReplicaAssignmentTest {
                 "x | 'x' in the replica assignment is not a broker id; write 1:2,2:3 to put partition 0 on brokers 1 and 2",
                 "1, | '' in the replica assignment is not a broker id; write 1:2,2:3 to put partition 0 on brokers 1 and 2",
             })
-    void whatIsNoAssignmentIsRefused(String text, String complaint) {
-        Failure e = assertThrows(Failure.class, () -> ReplicaAssignment.parse(text));
-        assertEquals(complaint, e.getMessage());
+    void anInvalidAssignmentIsRejected(String text, String validationError) {
+        CommandException e = assertThrows(CommandException.class, () -> ReplicaAssignment.parse(text));
+        assertEquals(validationError, e.getMessage());
     }
 }

@@ -41,7 +41,7 @@ class TopicTextTest {
     }
 
     @Test
-    void aPartitionWithoutLeaderOrWithOldBrokersSaysSo() {
+    void aMissingLeaderAndAnUnknownElrAreShown() {
         TopicPartitionInfo info = new TopicPartitionInfo(0, Node.noNode(), nodes(1), nodes());
         assertEquals(
                 "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 1\tIsr: \tElr: N/A\tLastKnownElr: N/A",
@@ -51,7 +51,7 @@ class TopicTextTest {
     }
 
     @Test
-    void aMoveIsShownBetweenIsrAndElr() {
+    void aReassignmentIsShownBetweenIsrAndElr() {
         assertTrue(TopicText.partition(
                         "t",
                         partition(nodes(1).getFirst(), nodes(1, 2, 3), nodes(1)),
@@ -60,7 +60,7 @@ class TopicTextTest {
     }
 
     @Test
-    void aTopicIsALineWithItsOwnSettings() {
+    void aTopicLineListsItsConfigOverrides() {
         TopicDescription topic = new TopicDescription(
                 "t",
                 false,
@@ -77,7 +77,7 @@ class TopicTextTest {
     }
 
     @Test
-    void replicasThatAMoveAddsDoNotCountYet() {
+    void addingReplicasDoNotCountTowardsTheReplicationFactor() {
         TopicPartitionInfo info = partition(null, nodes(1, 2, 3), nodes(1));
         assertEquals(3, TopicText.replicationFactor(info, null));
         assertEquals(
@@ -86,7 +86,7 @@ class TopicTextTest {
     }
 
     @Test
-    void aReportPicksThePartitionsInTrouble() {
+    void filtersSelectTheUnhealthyPartitions() {
         TopicPartitionInfo healthy = partition(nodes(1).getFirst(), nodes(1, 2, 3), nodes(1, 2, 3));
         TopicPartitionInfo atMin = partition(nodes(1).getFirst(), nodes(1, 2, 3), nodes(1, 2));
         TopicPartitionInfo under = partition(nodes(1).getFirst(), nodes(1, 2, 3), nodes(1));

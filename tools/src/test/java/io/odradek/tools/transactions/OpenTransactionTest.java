@@ -38,7 +38,7 @@ final class OpenTransactionTest {
     }
 
     @Test
-    void onlyOpenTransactionsWithoutAYoungRecordAreLookedInto() {
+    void onlyOpenTransactionsWithoutARecentRecordAreCandidates() {
         var found = OpenTransaction.olderThan(
                 15,
                 Map.of(

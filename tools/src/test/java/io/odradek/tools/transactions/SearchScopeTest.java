@@ -17,14 +17,14 @@ final class SearchScopeTest {
     private static final Node TWO = new Node(2, "two", 9092);
 
     /** As the client library shows a broker that does not run. */
-    private static final Node AWAY = new Node(3, "", -1);
+    private static final Node OFFLINE = new Node(3, "", -1);
 
     private static final TopicDescription WOOL = new TopicDescription(
             "wool",
             false,
             List.of(
-                    new TopicPartitionInfo(0, ONE, List.of(ONE, AWAY), List.of(ONE)),
-                    new TopicPartitionInfo(1, AWAY, List.of(AWAY), List.of()),
+                    new TopicPartitionInfo(0, ONE, List.of(ONE, OFFLINE), List.of(ONE)),
+                    new TopicPartitionInfo(1, OFFLINE, List.of(OFFLINE), List.of()),
                     new TopicPartitionInfo(2, TWO, List.of(TWO, ONE), List.of(TWO))));
 
     private static TopicPartition wool(int partition) {
@@ -32,29 +32,29 @@ final class SearchScopeTest {
     }
 
     @Test
-    void leadersAreAskedAndPartitionsWithoutOneAreNamed() {
+    void leadersAreQueriedAndLeaderlessPartitionsAreListed() {
         assertEquals(new SearchScope(List.of(wool(0), wool(2)), List.of(wool(1))), SearchScope.of(List.of(WOOL), null));
     }
 
     @Test
-    void aBrokerIsAskedForItsReplicasAlone() {
+    void aBrokerIsQueriedOnlyForItsReplicas() {
         assertEquals(new SearchScope(List.of(wool(2)), List.of()), SearchScope.of(List.of(WOOL), 2));
     }
 
     @Test
-    void whoCannotBeAskedIsSaid() {
-        assertEquals(Optional.empty(), SearchScope.complaint(WOOL, 0, null));
-        assertEquals(Optional.empty(), SearchScope.complaint(WOOL, 2, 1));
+    void aReplicaThatCannotBeQueriedIsReported() {
+        assertEquals(Optional.empty(), SearchScope.validationError(WOOL, 0, null));
+        assertEquals(Optional.empty(), SearchScope.validationError(WOOL, 2, 1));
         assertEquals(
-                Optional.of("Topic wool has no partition 3; its last one is 2"), SearchScope.complaint(WOOL, 3, null));
+                Optional.of("Topic wool has no partition 3; its last one is 2"), SearchScope.validationError(WOOL, 3, null));
         assertEquals(
                 Optional.of("Partition wool-1 has no leader; start one of its brokers: 3"),
-                SearchScope.complaint(WOOL, 1, null));
+                SearchScope.validationError(WOOL, 1, null));
         assertEquals(
                 Optional.of("Broker 2 has no replica of partition wool-0, but these have: 1, 3"),
-                SearchScope.complaint(WOOL, 0, 2));
+                SearchScope.validationError(WOOL, 0, 2));
         assertEquals(
                 Optional.of("Broker 3, which has a replica of partition wool-0, does not run"),
-                SearchScope.complaint(WOOL, 0, 3));
+                SearchScope.validationError(WOOL, 0, 3));
     }
 }

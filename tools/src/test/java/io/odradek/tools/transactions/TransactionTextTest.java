@@ -2,7 +2,7 @@ package io.odradek.tools.transactions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.tools.cli.Table;
+import io.odradek.tools.cli.TablePrinter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -22,7 +22,7 @@ final class TransactionTextTest {
 
     private static List<String> printed(List<String> headers, List<List<String>> rows) {
         StringWriter text = new StringWriter();
-        Table.print(new PrintWriter(text), headers, rows);
+        TablePrinter.print(new PrintWriter(text), headers, rows);
         return text.toString().lines().toList();
     }
 
@@ -65,7 +65,7 @@ final class TransactionTextTest {
     }
 
     @Test
-    void whoHasNoTransactionHasNoTimes() {
+    void anIdWithoutATransactionHasNoTimes() {
         var idle = new TransactionDescription(1, TransactionState.EMPTY, 2, 0, 60_000, OptionalLong.empty(), Set.of());
         assertEquals(
                 List.of("1", "idle", "2", "0", "Empty", "60000", "None", "None", ""),
@@ -88,7 +88,7 @@ final class TransactionTextTest {
     }
 
     @Test
-    void aHangingTransactionIsShownWithWhatEndsIt() {
+    void aHangingTransactionIsShownWithTheFieldsToAbortIt() {
         var producer = new ProducerState(777_777, 3, 0, 1_798_047_890_646L, OptionalInt.empty(), OptionalLong.of(1));
         var open = new OpenTransaction(new TopicPartition("wool", 1), producer, 1);
         assertEquals(

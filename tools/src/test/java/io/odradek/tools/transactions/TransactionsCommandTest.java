@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.cli.Failure;
-import io.odradek.tools.cli.Ran;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.CommandResult;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -22,8 +22,8 @@ final class TransactionsCommandTest {
 
     private static final TopicPartition WOOL = new TopicPartition("wool", 1);
 
-    private static Ran run(String line) {
-        return Ran.run(
+    private static CommandResult run(String line) {
+        return CommandResult.run(
                 new TransactionsCommand(),
                 Stream.of(line.split(" ", -1)).filter(word -> !word.isEmpty()).toArray(String[]::new));
     }
@@ -43,16 +43,16 @@ final class TransactionsCommandTest {
                 "describe | Missing required argument \"[transactional-id]\"",
                 "'' | Say what to do: list, describe, describe-producers, find-hanging, abort or forceTerminateTransaction"
             })
-    void aWrongCommandLineIsExplained(String line, String complaint) {
-        Ran ran = run("--bootstrap-server localhost:1 " + line);
-        assertEquals(1, ran.status());
-        assertEquals(complaint, ran.complaint());
+    void aWrongCommandLineIsExplained(String line, String validationError) {
+        CommandResult result = run("--bootstrap-server localhost:1 " + line);
+        assertEquals(1, result.status());
+        assertEquals(validationError, result.firstErrorLine());
     }
 
     @Test
-    void somebodyHasToBeAsked() {
+    void theBootstrapServerIsRequired() {
         assertEquals(
-                "Missing required argument \"[bootstrap-server]\"", run("list").complaint());
+                "Missing required argument \"[bootstrap-server]\"", run("list").firstErrorLine());
     }
 
     @Test
@@ -69,7 +69,7 @@ final class TransactionsCommandTest {
                 new ProducerState(3, 6, 0, 0, OptionalInt.empty(), OptionalLong.of(20)));
         assertEquals(new AbortTransactionSpec(WOOL, 2, (short) 5, 8), AbortCommand.startingAt(10, WOOL, producers));
         assertEquals(new AbortTransactionSpec(WOOL, 3, (short) 6, 0), AbortCommand.startingAt(20, WOOL, producers));
-        Failure none = assertThrows(Failure.class, () -> AbortCommand.startingAt(11, WOOL, producers));
+        CommandException none = assertThrows(CommandException.class, () -> AbortCommand.startingAt(11, WOOL, producers));
         assertEquals(
                 "Could not find any open transactions starting at offset 11 on partition wool-1", none.getMessage());
     }

@@ -31,13 +31,13 @@ final class VerifiablePartsTest {
 
     @Test
     void recordsAreDueAtASteadyPace() {
-        Pace two = new Pace(2, 1_000);
+        SendSchedule two = new SendSchedule(2, 1_000);
         assertEquals(0, two.waitNanos(0, 1_000));
         assertEquals(500_000_000, two.waitNanos(1, 1_000));
         assertEquals(0, two.waitNanos(1, 700_000_000));
         assertEquals(1_500_000_000, two.waitNanos(4, 500_001_000));
-        assertEquals(0, new Pace(-1, 0).waitNanos(1_000_000, 0));
-        assertEquals(Long.MAX_VALUE, new Pace(0, 0).waitNanos(0, 0));
+        assertEquals(0, new SendSchedule(-1, 0).waitNanos(1_000_000, 0));
+        assertEquals(Long.MAX_VALUE, new SendSchedule(0, 0).waitNanos(0, 0));
     }
 
     private static List<ConsumerRecord<String, String>> records(int partition, int count) {
@@ -47,7 +47,7 @@ final class VerifiablePartsTest {
     }
 
     @Test
-    void aBatchCountsNoMoreThanIsWanted() {
+    void aBatchIsCutOffAtTheLimit() {
         Map<TopicPartition, List<ConsumerRecord<String, String>>> polled = new LinkedHashMap<>();
         polled.put(new TopicPartition("t1", 1), records(1, 3));
         polled.put(new TopicPartition("t1", 0), records(0, 4));

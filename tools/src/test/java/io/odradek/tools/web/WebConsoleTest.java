@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A console without sign-in, as far as it answers without a cluster. */
 final class WebConsoleTest {
-    private static final String OWN = "X-Odradek-Console: 1";
+    private static final String CONSOLE_HEADER = "X-Odradek-Console: 1";
     private static final String HOST = "Host: localhost:8080";
 
     private static int status(String request, String... headers) throws IOException {
@@ -29,30 +29,30 @@ final class WebConsoleTest {
             socket.getOutputStream()
                     .write((request + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
                             .getBytes(UTF_8));
-            String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
-            assertTrue(answer.contains("default-src 'none'"), answer);
-            return Integer.parseInt(answer.split(" ", 3)[1]);
+            String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            assertTrue(response.contains("default-src 'none'"), response);
+            return Integer.parseInt(response.split(" ", 3)[1]);
         } finally {
             server.stop(0);
         }
     }
 
     @Test
-    void onlyLoopbackNamesAreAnswered() throws IOException {
+    void onlyLoopbackHostNamesAreAccepted() throws IOException {
         for (String host : List.of("LOCALHOST", "127.0.0.1:9000", "[::1]:9000")) {
-            assertEquals(200, status("GET /api/session", OWN, "Host: " + host), host);
+            assertEquals(200, status("GET /api/session", CONSOLE_HEADER, "Host: " + host), host);
         }
         for (String host : List.of("other.test", "localhost.other.test", "127.0.0.1.other.test:80", "")) {
-            assertEquals(403, status("GET /api/session", OWN, "Host: " + host), host);
+            assertEquals(403, status("GET /api/session", CONSOLE_HEADER, "Host: " + host), host);
         }
     }
 
     @Test
-    void otherSitesAreRefused() throws IOException {
+    void crossSiteRequestsAreRejected() throws IOException {
         assertEquals(403, status("POST /api/topics", HOST));
         assertEquals(403, status("OPTIONS /api/topics", HOST));
-        assertEquals(403, status("POST /api/topics", HOST, OWN, "Sec-Fetch-Site: same-site"));
-        assertEquals(404, status("GET /api/topic/delete?topic=a&confirm=a", HOST, OWN));
+        assertEquals(403, status("POST /api/topics", HOST, CONSOLE_HEADER, "Sec-Fetch-Site: same-site"));
+        assertEquals(404, status("GET /api/topic/delete?topic=a&confirm=a", HOST, CONSOLE_HEADER));
     }
 
     @Test

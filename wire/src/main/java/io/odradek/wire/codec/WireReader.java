@@ -180,9 +180,9 @@ public final class WireReader {
         int start = buffer.position();
         buffer.position(start + length);
         if (copies) {
-            byte[] own = new byte[length];
-            buffer.get(start, own);
-            return ByteBuffer.wrap(own);
+            byte[] copy = new byte[length];
+            buffer.get(start, copy);
+            return ByteBuffer.wrap(copy);
         }
         return buffer.slice(start, length);
     }

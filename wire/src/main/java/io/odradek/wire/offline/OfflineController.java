@@ -25,8 +25,8 @@ public interface OfflineController {
 
     Replay replay();
 
-    /** Replays the metadata log in {@code folder}. Recovers it as a start would, so give it a copy. */
-    StoredMetadata read(Path folder) throws IOException;
+    /** Replays the metadata log in {@code directory}. Recovers it as a start would, so give it a copy. */
+    StoredMetadata read(Path directory) throws IOException;
 
     /** Why this setting would not be in force, as a clause that does not show its value. */
     Optional<String> objection(ConfigRecord setting);

@@ -56,7 +56,7 @@ public final class ControlTarget {
      * @param builder makes one of a target, such as {@code NettyChannelBuilder::forTarget}
      */
     public static <B extends ManagedChannelBuilder<B>> B channel(String host, int port, Function<String, B> builder) {
-        return builder.apply(target(host, port)).addTransportFilter(new Reached(host));
+        return builder.apply(target(host, port)).addTransportFilter(new AddressRecorder(host));
     }
 
     /** What ended a call, in a line, without the trace of where gRPC noticed it. */
@@ -80,10 +80,10 @@ public final class ControlTarget {
     }
 
     /** Notes which of a host's addresses answered. */
-    private static final class Reached extends ClientTransportFilter {
+    private static final class AddressRecorder extends ClientTransportFilter {
         private final String host;
 
-        Reached(String host) {
+        AddressRecorder(String host) {
             this.host = host;
         }
 
@@ -133,8 +133,8 @@ public final class ControlTarget {
         private final int port;
         private final SynchronizationContext context;
         private @Nullable Listener2 listener;
-        private boolean underWay;
-        private boolean guessed;
+        private boolean inFlight;
+        private boolean usedCached;
 
         Lookup(String host, int port, SynchronizationContext context) {
             this.host = host;
@@ -153,32 +153,32 @@ public final class ControlTarget {
         }
 
         @Override
-        public void start(Listener2 ear) {
-            listener = ear;
+        public void start(Listener2 newListener) {
+            listener = newListener;
             refresh();
         }
 
         @SuppressWarnings("ReferenceEquality") // Asks whether both are the same future.
         @Override
         public void refresh() {
-            if (underWay || listener == null) {
+            if (inFlight || listener == null) {
                 return;
             }
-            underWay = true;
-            guessed = false;
-            @Nullable String flaw = Names.flaw(host, port).orElse(null);
-            if (flaw != null) {
-                context.execute(() -> failed(flaw));
+            inFlight = true;
+            usedCached = false;
+            @Nullable String invalid = Names.flaw(host, port).orElse(null);
+            if (invalid != null) {
+                context.execute(() -> failed(invalid));
                 return;
             }
-            Names.Answer answer = Names.SHARED.find(host);
-            if (answer.soon() != answer.sure()) {
-                var _ = answer.soon().thenAccept(found -> context.execute(() -> perhaps(found)));
+            Names.Answer result = Names.SHARED.find(host);
+            if (result.soon() != result.sure()) {
+                var _ = result.soon().thenAccept(found -> context.execute(() -> onCached(found)));
             }
-            var _ = answer.sure()
+            var _ = result.sure()
                     .whenComplete((found, problem) -> context.execute(() -> {
                         if (problem == null) {
-                            underWay = false;
+                            inFlight = false;
                             found(found);
                         } else {
                             failed(Names.why(problem));
@@ -186,32 +186,32 @@ public final class ControlTarget {
                     }));
         }
 
-        private void perhaps(List<InetAddress> known) {
-            if (underWay) {
-                guessed = true;
+        private void onCached(List<InetAddress> known) {
+            if (inFlight) {
+                usedCached = true;
                 found(known);
             }
         }
 
         private void found(List<InetAddress> addresses) {
-            tell(StatusOr.fromValue(addresses.stream()
+            publish(StatusOr.fromValue(addresses.stream()
                     .map(a -> new InetSocketAddress(a, port))
                     .map(EquivalentAddressGroup::new)
                     .toList()));
         }
 
-        private void failed(String why) {
-            underWay = false;
-            if (guessed) {
+        private void failed(String reason) {
+            inFlight = false;
+            if (usedCached) {
                 return; // Whoever answered where the name led before is not given up for this.
             }
-            tell(StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(why).withCause(new UnknownHostException(why))));
+            publish(StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(reason).withCause(new UnknownHostException(reason))));
         }
 
-        private void tell(StatusOr<List<EquivalentAddressGroup>> answer) {
+        private void publish(StatusOr<List<EquivalentAddressGroup>> result) {
             if (listener != null) {
                 var _ = listener.onResult2(ResolutionResult.newBuilder()
-                        .setAddressesOrError(answer)
+                        .setAddressesOrError(result)
                         .build());
             }
         }

@@ -27,7 +27,7 @@ public final class Names {
     public static final Names SHARED = new Names(InetAddress::getAllByName);
 
     /** Whoever waits longer is told where the name led the last time. */
-    private static final long PATIENCE_MS = 200;
+    private static final long FALLBACK_AFTER_MS = 200;
 
     private static final int THREADS = 16;
     private static final int QUEUED_MAX = 1024;
@@ -36,7 +36,7 @@ public final class Names {
 
     private final Resolver system;
     private final ThreadPoolExecutor threads;
-    private final Map<String, CompletableFuture<List<InetAddress>>> underWay = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<List<InetAddress>>> inFlight = new ConcurrentHashMap<>();
 
     /** Guarded by itself: the latest addresses of each name, the one to begin with first. */
     private final Map<String, List<InetAddress>> latest = new LinkedHashMap<>(16, 0.75f, true) {
@@ -100,18 +100,18 @@ public final class Names {
         if (literal != null) {
             return only(CompletableFuture.completedFuture(List.of(literal)));
         }
-        CompletableFuture<List<InetAddress>> sure = underWay.computeIfAbsent(name, this::begin);
+        CompletableFuture<List<InetAddress>> sure = inFlight.computeIfAbsent(name, this::begin);
         if (sure.isDone()) {
-            underWay.remove(name, sure); // It did not even begin.
+            inFlight.remove(name, sure); // It did not even begin.
         }
         @Nullable List<InetAddress> known = latest(name);
         return known == null || sure.isDone()
                 ? only(sure)
-                : new Answer(sure.copy().completeOnTimeout(known, PATIENCE_MS, TimeUnit.MILLISECONDS), sure);
+                : new Answer(sure.copy().completeOnTimeout(known, FALLBACK_AFTER_MS, TimeUnit.MILLISECONDS), sure);
     }
 
-    private static Answer only(CompletableFuture<List<InetAddress>> answer) {
-        return new Answer(answer, answer);
+    private static Answer only(CompletableFuture<List<InetAddress>> result) {
+        return new Answer(result, result);
     }
 
     private static @Nullable InetAddress literal(String name) {
@@ -127,16 +127,16 @@ public final class Names {
     }
 
     private CompletableFuture<List<InetAddress>> begin(String name) {
-        CompletableFuture<List<InetAddress>> answer = new CompletableFuture<>();
+        CompletableFuture<List<InetAddress>> result = new CompletableFuture<>();
         try {
-            threads.execute(() -> lookUp(name, answer));
+            threads.execute(() -> lookUp(name, result));
         } catch (RejectedExecutionException e) {
             return failed("too many other names are being looked up");
         }
-        return answer;
+        return result;
     }
 
-    private void lookUp(String name, CompletableFuture<List<InetAddress>> answer) {
+    private void lookUp(String name, CompletableFuture<List<InetAddress>> result) {
         @Nullable List<InetAddress> found = null;
         String problem = "";
         try {
@@ -145,11 +145,11 @@ public final class Names {
             problem = String.valueOf(e.getMessage());
         }
         // Whoever asks again because of this answer is to have another.
-        underWay.remove(name, answer);
+        inFlight.remove(name, result);
         if (found != null) {
-            answer.complete(found);
+            result.complete(found);
         } else {
-            answer.completeExceptionally(unknown("its name cannot be looked up: " + problem));
+            result.completeExceptionally(unknown("its name cannot be looked up: " + problem));
         }
     }
 
@@ -193,11 +193,11 @@ public final class Names {
         return String.valueOf((cause == null ? problem : cause).getMessage());
     }
 
-    private static <T> CompletableFuture<T> failed(String why) {
-        return CompletableFuture.failedFuture(unknown(why));
+    private static <T> CompletableFuture<T> failed(String reason) {
+        return CompletableFuture.failedFuture(unknown(reason));
     }
 
-    private static UnknownHostException unknown(String why) {
-        return new UnknownHostException(why);
+    private static UnknownHostException unknown(String reason) {
+        return new UnknownHostException(reason);
     }
 }

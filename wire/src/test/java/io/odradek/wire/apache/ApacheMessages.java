@@ -1,6 +1,6 @@
 package io.odradek.wire.apache;
 
-import io.odradek.wire.Seeds;
+import io.odradek.wire.TestSeeds;
 
 /** A random message as bytes, for every message and every version of today's release. */
 public final class ApacheMessages {
@@ -15,11 +15,11 @@ public final class ApacheMessages {
     }
 
     public void each(Visitor visitor) {
-        Oracle oracle = Oracles.today();
-        for (String message : Oracles.messages(Oracles.TODAYS_JAR)) {
+        Oracle oracle = Oracles.current();
+        for (String message : Oracles.messages(Oracles.CURRENT_JAR)) {
             Oracle.Versions versions = oracle.versions(message);
             for (short v = (short) versions.min(); v <= versions.max(); v++) {
-                byte[] bytes = oracle.random(message, v, Seeds.random(seed, message, v, 0));
+                byte[] bytes = oracle.random(message, v, TestSeeds.random(seed, message, v, 0));
                 visitor.visit(message, v, bytes);
             }
         }

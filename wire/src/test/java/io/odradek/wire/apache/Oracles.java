@@ -18,38 +18,38 @@ import java.util.zip.ZipFile;
 
 /** The two releases of Apache Kafka that the build also takes the specifications from. */
 final class Oracles {
-    static final Path TODAYS_JAR = Path.of("target/specs/today.jar");
-    static final Path YESTERDAYS_JAR = Path.of("target/specs/yesterday.jar");
+    static final Path CURRENT_JAR = Path.of("target/specs/today.jar");
+    static final Path LEGACY_JAR = Path.of("target/specs/yesterday.jar");
     static final Path GROUPS_JAR = Path.of("target/specs/groups.jar");
 
     private static final Pattern WITHDRAWN = Pattern.compile("\"validVersions\": *\"none\"");
 
     private Oracles() {}
 
-    static Oracle today() {
-        return load(TODAYS_JAR);
+    static Oracle current() {
+        return load(CURRENT_JAR);
     }
 
     /** Of the records that coordinators keep. */
     static Oracle groups() {
-        return load(GROUPS_JAR, TODAYS_JAR);
+        return load(GROUPS_JAR, CURRENT_JAR);
     }
 
-    static Oracle yesterday() {
-        return load(YESTERDAYS_JAR);
+    static Oracle legacy() {
+        return load(LEGACY_JAR);
     }
 
     /** The names of all messages that a release specifies in at least one version. */
     static List<String> messages(Path jar) {
-        String folder = "common/message/";
+        String directory = "common/message/";
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             TreeSet<String> names = new TreeSet<>();
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 String path = entry.getName();
-                if (path.startsWith(folder) && path.endsWith(".json")) {
+                if (path.startsWith(directory) && path.endsWith(".json")) {
                     byte[] json = zip.getInputStream(entry).readAllBytes();
                     if (!WITHDRAWN.matcher(new String(json, UTF_8)).find()) {
-                        names.add(path.substring(folder.length(), path.length() - 5));
+                        names.add(path.substring(directory.length(), path.length() - 5));
                     }
                 }
             }
@@ -69,7 +69,7 @@ final class Oracles {
                 urls.add(jar.toUri().toURL());
             }
             urls.add(Oracles.class.getProtectionDomain().getCodeSource().getLocation());
-            ClassLoader loader = new OwnFirst(urls.toArray(URL[]::new));
+            ClassLoader loader = new ChildFirstClassLoader(urls.toArray(URL[]::new));
             return (Oracle) loader.loadClass("io.odradek.wire.apache.KafkaOracle")
                     .getDeclaredConstructor()
                     .newInstance();
@@ -79,8 +79,8 @@ final class Oracles {
     }
 
     /** Its own Kafka and its own copy of the classes that are linked against it. */
-    private static final class OwnFirst extends URLClassLoader {
-        OwnFirst(URL[] urls) {
+    private static final class ChildFirstClassLoader extends URLClassLoader {
+        ChildFirstClassLoader(URL[] urls) {
             super(urls, Oracles.class.getClassLoader());
         }
 

@@ -3,8 +3,8 @@ package io.odradek.wire.apache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.wire.OurCodec;
-import io.odradek.wire.Seeds;
+import io.odradek.wire.ReflectiveCodec;
+import io.odradek.wire.TestSeeds;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class SameGroupRecordsAsApacheTest {
     private static final int ROUNDS = 40;
 
-    private static final long SEED = Seeds.choose(SameGroupRecordsAsApacheTest.class);
+    private static final long SEED = TestSeeds.choose(SameGroupRecordsAsApacheTest.class);
 
     /**
      * Random bytes come from Apache's schemas, and the schema of this one does not say that its
@@ -27,13 +27,13 @@ final class SameGroupRecordsAsApacheTest {
     @Test
     void everyRecordReadsAndWritesTheSameBytesAndNamesTheSameFields() {
         Oracle oracle = Oracles.groups();
-        Comparison comparison = new Comparison(oracle, SEED);
+        CodecComparison comparison = new CodecComparison(oracle, SEED);
         int keys = 0;
         int values = 0;
         for (String message : Oracles.messages(Oracles.GROUPS_JAR)) {
             Oracle.Versions theirs = oracle.versions(message);
-            assertEquals(theirs.min(), OurCodec.constant(message, "MIN_VERSION"), message);
-            assertEquals(theirs.max(), OurCodec.constant(message, "MAX_VERSION"), message);
+            assertEquals(theirs.min(), ReflectiveCodec.constant(message, "MIN_VERSION"), message);
+            assertEquals(theirs.max(), ReflectiveCodec.constant(message, "MAX_VERSION"), message);
             boolean random = !SCHEMA_DIFFERS_FROM_READER.contains(message);
             for (int v = theirs.min(); random && v <= theirs.max(); v++) {
                 for (int round = 0; round < ROUNDS; round++) {

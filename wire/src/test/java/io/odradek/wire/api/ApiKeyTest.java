@@ -49,7 +49,7 @@ final class ApiKeyTest {
     }
 
     @Test
-    void aNumberThatIsNoApiIsNone() {
+    void anUnknownIdIsNull() {
         assertNull(ApiKey.forId(-1));
         assertNull(ApiKey.forId(95));
         assertNull(ApiKey.forId(4711));

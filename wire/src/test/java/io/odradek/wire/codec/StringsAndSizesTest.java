@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.wire.Seeds;
+import io.odradek.wire.TestSeeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 final class StringsAndSizesTest {
     @Test
     void textIsMeasuredAndWrittenAsJavaEncodesIt() {
-        long seed = Seeds.choose(StringsAndSizesTest.class);
-        RandomGenerator random = Seeds.random(seed, "text", 0, 0);
+        long seed = TestSeeds.choose(StringsAndSizesTest.class);
+        RandomGenerator random = TestSeeds.random(seed, "text", 0, 0);
         for (int round = 0; round < 20_000; round++) {
             String text = text(random);
             byte[] expected = text.getBytes(StandardCharsets.UTF_8);

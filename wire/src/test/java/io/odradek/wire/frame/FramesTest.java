@@ -66,7 +66,7 @@ final class FramesTest {
     }
 
     @Test
-    void bytesAfterARequestsBodyAreLetPassAsLibrdkafkaSendsThem() {
+    void trailingBytesInARequestAreIgnoredAsLibrdkafkaSendsThem() {
         // node-rdkafka 3.6.1 (librdkafka 2.12.0), recorded: its count of topics has four bytes.
         ByteBuffer frame = ByteBuffer.wrap(
                 HexFormat.of().parseHex("0003000d00000003000772646b61666b61" + "00" + "00000000010000"));
@@ -195,7 +195,7 @@ final class FramesTest {
     }
 
     @Test
-    void aFollowersFlushedOffsetTravelsAndApacheStepsOverIt() {
+    void aFollowersFlushedOffsetIsATaggedFieldThatApacheSkips() {
         FetchRequest ours = fetch(4711L);
         byte[] bytes = body(ours, (short) 17);
         assertEquals(ours, FetchRequest.read(new WireReader(ByteBuffer.wrap(bytes)), (short) 17));
@@ -205,7 +205,7 @@ final class FramesTest {
     }
 
     @Test
-    void aFollowerThatSaysNothingOfItsDiskSendsApachesBytes() {
+    void aFetchWithoutFlushedOffsetHasApachesBytes() {
         byte[] bytes = body(fetch(-1L), (short) 17);
         FetchRequestData theirs = new FetchRequestData(new ByteBufferAccessor(ByteBuffer.wrap(bytes)), (short) 17);
         assertTrue(theirs.topics()

@@ -27,11 +27,11 @@ final class NamesTest {
     /** A name server that answers when the test says so. */
     private static final class Server implements Names.Resolver {
         final BlockingQueue<InetAddress[]> answers = new LinkedBlockingQueue<>();
-        final AtomicInteger asked = new AtomicInteger();
+        final AtomicInteger lookups = new AtomicInteger();
 
         @Override
         public InetAddress[] addresses(String name) throws UnknownHostException {
-            asked.incrementAndGet();
+            lookups.incrementAndGet();
             try {
                 InetAddress[] answer = answers.poll(20, TimeUnit.SECONDS);
                 if (answer == null || answer.length == 0) {
@@ -57,20 +57,20 @@ final class NamesTest {
     }
 
     @Test
-    void allWhoAskForANameWaitForOneLookUpAndNobodyBlocks() {
+    void concurrentCallersShareOneLookupAndDoNotBlock() {
         var first = names.find("kafka_1");
         var second = names.find("kafka_1");
         assertFalse(first.sure().isDone());
         assertSame(first.sure(), second.sure());
         server.answers.add(new InetAddress[] {A});
         assertEquals(List.of(A), wait(second.sure()));
-        assertEquals(1, server.asked.get());
+        assertEquals(1, server.lookups.get());
         assertEquals(List.of(B), find(B));
-        assertEquals(2, server.asked.get(), "no answer is kept instead of looking");
+        assertEquals(2, server.lookups.get(), "no answer is kept instead of looking");
     }
 
     @Test
-    void whoWaitsLongIsToldWhereTheNameLedBefore() {
+    void aSlowLookupFallsBackToThePreviousAddresses() {
         find(A);
         var slow = names.find("kafka_1");
         assertEquals(List.of(A), wait(slow.soon()));
@@ -80,7 +80,7 @@ final class NamesTest {
     }
 
     @Test
-    void answersBeginWithTheAddressThatWasReachedElseWithTheNext() {
+    void resultsStartWithTheReachedAddressOrElseRotate() {
         assertEquals(List.of(A, B, C), find(A, B, C));
         assertEquals(List.of(B, C, A), find(A, B, C));
         assertEquals(List.of(C, A, B), find(A, B, C));
@@ -95,11 +95,11 @@ final class NamesTest {
             assertTrue(answer.isDone(), text);
             assertEquals(List.of(text.startsWith("127") ? A : C), answer.join(), text);
         }
-        assertEquals(0, server.asked.get());
+        assertEquals(0, server.lookups.get());
     }
 
     @Test
-    void whatIsNoHostIsAClauseForTheLog() {
+    void invalidHostsFailWithAClauseForTheLog() {
         for (String text : List.of("", " ", "[]")) {
             assertEquals("its address names no host", problem(text));
         }
@@ -118,16 +118,16 @@ final class NamesTest {
     }
 
     @Test
-    void manySlowNamesAreBoundedAndOthersAreAskedAgainLater() {
-        List<CompletableFuture<?>> asked = new ArrayList<>();
+    void pendingLookupsAreBoundedAndRejectedOnesSucceedLater() {
+        List<CompletableFuture<?>> lookups = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
-            asked.add(names.find("slow-" + i).sure());
+            lookups.add(names.find("slow-" + i).sure());
         }
         assertEquals("too many other names are being looked up", problem("one-more"));
         for (int i = 0; i < 5_000; i++) {
             server.answers.add(new InetAddress[] {A});
         }
-        wait(CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).handle((_, _) -> 0));
+        wait(CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new)).handle((_, _) -> 0));
         assertEquals(List.of(A), wait(names.find("one-more").sure()));
     }
 }

@@ -1,12 +1,12 @@
 package io.odradek.broker.api.group;
 
-import io.odradek.broker.api.Authorized;
-import io.odradek.broker.api.Gather;
+import io.odradek.broker.api.AuthorizedOperations;
+import io.odradek.broker.api.ResponseCollector;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -44,20 +44,20 @@ final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDesc
 
     @Override
     public void handle(RequestContext context, ConsumerGroupDescribeRequest request, Responder responder) {
-        RequestOrigin from = Origins.of(context);
-        Gather.<String, DescribedGroup>each(
+        RequestOrigin origin = RequestOrigins.of(context);
+        ResponseCollector.<String, DescribedGroup>collect(
                 request.groupIds(),
                 (id, to) -> {
                     if (id.isEmpty()) {
                         to.fail(ErrorCode.INVALID_GROUP_ID);
                         return;
                     }
-                    Step<GroupRequests, DescribedGroup> step =
-                            (groups, reply, now, out) -> groups.describeConsumerGroup(from, id, reply, now, out);
-                    coordinators.ask(id, Access.READ, step, to);
+                    CoordinatorStep<GroupRequests, DescribedGroup> step =
+                            (groups, reply, now, out) -> groups.describeConsumerGroup(origin, id, reply, now, out);
+                    coordinators.submit(id, CoordinatorAccess.READ, step, to);
                 },
                 id -> error -> failed(id, error),
-                answers -> responder.reply(response(answers, request)));
+                results -> responder.reply(response(results, request)));
     }
 
     private static ConsumerGroupDescribeResponse response(
@@ -66,13 +66,13 @@ final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDesc
                 .groups(
                         request.includeAuthorizedOperations()
                                 ? groups.stream()
-                                        .map(ConsumerGroupDescribeHandler::withRights)
+                                        .map(ConsumerGroupDescribeHandler::withAuthorizedOperations)
                                         .toList()
                                 : groups)
                 .build();
     }
 
-    private static DescribedGroup withRights(DescribedGroup group) {
+    private static DescribedGroup withAuthorizedOperations(DescribedGroup group) {
         return group.errorCode() != ErrorCode.NONE.code()
                 ? group
                 : new DescribedGroup(
@@ -84,14 +84,14 @@ final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDesc
                         group.assignmentEpoch(),
                         group.assignorName(),
                         group.members(),
-                        Authorized.GROUP);
+                        AuthorizedOperations.GROUP);
     }
 
     private static DescribedGroup failed(String groupId, ErrorCode error) {
         return DescribedGroup.builder()
                 .groupId(groupId)
                 .errorCode(error.code())
-                .authorizedOperations(Authorized.NOT_ASKED)
+                .authorizedOperations(AuthorizedOperations.OMITTED)
                 .build();
     }
 

@@ -2,7 +2,7 @@ package io.odradek.broker.api.group;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
-import io.odradek.broker.net.HandlerInFront;
+import io.odradek.broker.net.DelegatingHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.controller.image.FeatureLevels;
@@ -10,15 +10,15 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 
 /** Refuses an API of the consumer protocol (KIP-848) while {@code group.version} is 0. */
-record ConsumerProtocolGate<Q extends Request>(ApiHandler<Q> behind, MetadataView metadata)
-        implements HandlerInFront<Q> {
+record ConsumerProtocolGate<Q extends Request>(ApiHandler<Q> delegate, MetadataView metadata)
+        implements DelegatingHandler<Q> {
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
-        if (FeatureLevels.refusesConsumerGroups(metadata.current())) {
+        if (FeatureLevels.consumerGroupsDisabled(metadata.current())) {
             responder.reply(failure(context, request, ErrorCode.UNSUPPORTED_VERSION, "group.version is 0.")
                     .orElseThrow());
         } else {
-            behind.handle(context, request, responder);
+            delegate.handle(context, request, responder);
         }
     }
 }

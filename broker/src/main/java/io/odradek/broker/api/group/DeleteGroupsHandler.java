@@ -1,11 +1,11 @@
 package io.odradek.broker.api.group;
 
-import io.odradek.broker.api.Gather;
+import io.odradek.broker.api.ResponseCollector;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -24,12 +24,12 @@ import java.util.function.Consumer;
 /** DeleteGroups: each group by its coordinator. */
 final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest> {
     private final Coordinators<? extends GroupRequests> coordinators;
-    private final BiConsumer<String, Consumer<ErrorCode>> belongings;
+    private final BiConsumer<String, Consumer<ErrorCode>> externalState;
 
-    /** @param belongings see {@link GroupApis.Belongings} */
+    /** @param externalState see {@link GroupApis.ExternalGroupState} */
     DeleteGroupsHandler(
-            Coordinators<? extends GroupRequests> coordinators, BiConsumer<String, Consumer<ErrorCode>> belongings) {
-        this.belongings = belongings;
+            Coordinators<? extends GroupRequests> coordinators, BiConsumer<String, Consumer<ErrorCode>> externalState) {
+        this.externalState = externalState;
         this.coordinators = coordinators;
     }
 
@@ -50,15 +50,15 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest> {
 
     @Override
     public void handle(RequestContext context, DeleteGroupsRequest request, Responder responder) {
-        RequestOrigin from = Origins.of(context);
-        Gather.<String, ErrorCode>each(
+        RequestOrigin origin = RequestOrigins.of(context);
+        ResponseCollector.<String, ErrorCode>collect(
                 request.groupsNames(),
                 (id, to) -> {
-                    Step<GroupRequests, ErrorCode> step =
-                            (groups, reply, now, out) -> groups.deleteGroup(from, id, reply, now, out);
-                    belongings.accept(id, error -> {
+                    CoordinatorStep<GroupRequests, ErrorCode> step =
+                            (groups, reply, now, out) -> groups.deleteGroup(origin, id, reply, now, out);
+                    externalState.accept(id, error -> {
                         if (error == ErrorCode.NONE) {
-                            coordinators.ask(id, Access.WRITE, step, to);
+                            coordinators.submit(id, CoordinatorAccess.WRITE, step, to);
                         } else {
                             to.fail(error);
                         }

@@ -13,18 +13,18 @@ public final class GroupApis {
     private GroupApis() {}
 
     /** Deletes what a group has outside of its coordinator, and tells on any shard whether that failed. */
-    public interface Belongings {
-        void delete(String groupId, Consumer<ErrorCode> then);
+    public interface ExternalGroupState {
+        void delete(String groupId, Consumer<ErrorCode> callback);
     }
 
     public static List<ApiHandler<?>> handlers(
-            Coordinators<? extends GroupRequests> coordinators, MetadataView metadata, Belongings belongings) {
+            Coordinators<? extends GroupRequests> coordinators, MetadataView metadata, ExternalGroupState externalState) {
         return List.of(
-                new OneGroupHandler<>(new JoinGroup(), coordinators),
-                new OneGroupHandler<>(new SyncGroup(), coordinators),
-                new OneGroupHandler<>(new Heartbeat(), coordinators),
-                new OneGroupHandler<>(new LeaveGroup(), coordinators),
-                new ConsumerProtocolGate<>(new OneGroupHandler<>(new ConsumerGroupHeartbeat(), coordinators), metadata),
+                new SingleGroupHandler<>(new JoinGroupApi(), coordinators),
+                new SingleGroupHandler<>(new SyncGroupApi(), coordinators),
+                new SingleGroupHandler<>(new HeartbeatApi(), coordinators),
+                new SingleGroupHandler<>(new LeaveGroupApi(), coordinators),
+                new ConsumerProtocolGate<>(new SingleGroupHandler<>(new ConsumerGroupHeartbeatApi(), coordinators), metadata),
                 new OffsetCommitHandler(coordinators, metadata),
                 new TxnOffsetCommitHandler(coordinators, metadata),
                 new OffsetFetchHandler(coordinators, metadata),
@@ -32,6 +32,6 @@ public final class GroupApis {
                 new ListGroupsHandler(coordinators),
                 new DescribeGroupsHandler(coordinators),
                 new ConsumerProtocolGate<>(new ConsumerGroupDescribeHandler(coordinators), metadata),
-                new DeleteGroupsHandler(coordinators, belongings::delete));
+                new DeleteGroupsHandler(coordinators, externalState::delete));
     }
 }

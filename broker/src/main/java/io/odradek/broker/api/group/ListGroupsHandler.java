@@ -2,9 +2,9 @@ package io.odradek.broker.api.group;
 
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -42,16 +42,16 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
 
     @Override
     public void handle(RequestContext context, ListGroupsRequest request, Responder responder) {
-        RequestOrigin from = Origins.of(context);
-        Step<GroupRequests, List<ListedGroup>> step =
-                (groups, to, now, out) -> groups.listGroups(from, request, to, now, out);
-        coordinators.askAll(
-                Access.READ,
+        RequestOrigin origin = RequestOrigins.of(context);
+        CoordinatorStep<GroupRequests, List<ListedGroup>> step =
+                (groups, to, now, out) -> groups.listGroups(origin, request, to, now, out);
+        coordinators.submitToAll(
+                CoordinatorAccess.READ,
                 step,
                 gathered -> responder.reply(
                         gathered.error() == ErrorCode.NONE
                                 ? ListGroupsResponse.builder()
-                                        .groups(gathered.answers().stream()
+                                        .groups(gathered.responses().stream()
                                                 .flatMap(List::stream)
                                                 .toList())
                                         .build()

@@ -3,10 +3,10 @@ package io.odradek.broker.api.group;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.offsets.OffsetCommits;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * answered here. Version 0, which put offsets into ZooKeeper, is kept like version 1.
  */
 final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
-    private static final short BY_TOPIC_ID = 10;
+    private static final short TOPIC_ID_VERSION = 10;
 
     private final Coordinators<? extends GroupRequests> coordinators;
     private final MetadataView metadata;
@@ -51,9 +51,9 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
     @Override
     public void handle(RequestContext context, OffsetCommitRequest request, Responder responder) {
         short version = context.apiVersion();
-        OffsetCommitTopics topics = OffsetCommitTopics.of(metadata.current(), request.topics(), version >= BY_TOPIC_ID);
+        OffsetCommitTopics topics = OffsetCommitTopics.of(metadata.current(), request.topics(), version >= TOPIC_ID_VERSION);
         if (topics.known().isEmpty()) {
-            responder.reply(topics.refused(ErrorCode.UNKNOWN_SERVER_ERROR));
+            responder.reply(topics.errorResponse(ErrorCode.UNKNOWN_SERVER_ERROR));
             return;
         }
         OffsetCommitRequest known = new OffsetCommitRequest(
@@ -63,21 +63,21 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
                 request.groupInstanceId(),
                 request.retentionTimeMs(),
                 topics.known());
-        RequestOrigin from = Origins.of(context);
-        Step<GroupRequests, OffsetCommitResponse> step =
-                (groups, to, now, out) -> groups.offsetCommit(from, known, to, now, out);
-        coordinators.ask(
+        RequestOrigin origin = RequestOrigins.of(context);
+        CoordinatorStep<GroupRequests, OffsetCommitResponse> step =
+                (groups, to, now, out) -> groups.offsetCommit(origin, known, to, now, out);
+        coordinators.submit(
                 request.groupId(),
-                Access.WRITE,
+                CoordinatorAccess.WRITE,
                 step,
                 ReplyTo.of(
-                        answered -> responder.reply(topics.answer(answered)),
-                        why -> responder.reply(topics.refused(why))));
+                        response -> responder.reply(topics.response(response)),
+                        error -> responder.reply(topics.errorResponse(error))));
     }
 
     @Override
     public Optional<Response> failure(
             RequestContext context, OffsetCommitRequest request, ErrorCode error, String message) {
-        return Optional.of(OffsetCommits.refusal(request, error));
+        return Optional.of(OffsetCommits.errorResponse(request, error));
     }
 }

@@ -19,11 +19,11 @@ import java.util.Optional;
  * The topics that a request commits offsets for. A coordinator sees only partitions that exist, by
  * name and id; the others are answered here.
  *
- * @param asked all of them, with both name and id where they exist
+ * @param requested all of them, with both name and id where they exist
  * @param missing the error of a partition that does not exist, in place of its offset
  */
 record OffsetCommitTopics(
-        List<OffsetCommitRequestTopic> asked,
+        List<OffsetCommitRequestTopic> requested,
         List<OffsetCommitRequestTopic> known,
         Map<OffsetCommitRequestPartition, ErrorCode> missing) {
 
@@ -51,7 +51,7 @@ record OffsetCommitTopics(
             }
             String name = found.map(TopicImage::name).orElse(topic.name());
             var id = found.map(TopicImage::id).orElse(topic.topicId());
-            sorted.asked.add(new OffsetCommitRequestTopic(name, id, topic.partitions()));
+            sorted.requested.add(new OffsetCommitRequestTopic(name, id, topic.partitions()));
             if (!known.isEmpty()) {
                 sorted.known.add(new OffsetCommitRequestTopic(name, id, known));
             }
@@ -60,24 +60,24 @@ record OffsetCommitTopics(
     }
 
     /** The coordinator's answer, with what it was not asked for. */
-    OffsetCommitResponse answer(OffsetCommitResponse answered) {
+    OffsetCommitResponse response(OffsetCommitResponse coordinatorResponse) {
         Map<Partition, Short> errors = new HashMap<>();
-        for (OffsetCommitResponseTopic topic : answered.topics()) {
+        for (OffsetCommitResponseTopic topic : coordinatorResponse.topics()) {
             for (OffsetCommitResponsePartition partition : topic.partitions()) {
                 errors.put(new Partition(topic.name(), partition.partitionIndex()), partition.errorCode());
             }
         }
-        return answer(errors, ErrorCode.UNKNOWN_SERVER_ERROR);
+        return response(errors, ErrorCode.UNKNOWN_SERVER_ERROR);
     }
 
     /** The answer where the coordinator has none. */
-    OffsetCommitResponse refused(ErrorCode error) {
-        return answer(Map.of(), error);
+    OffsetCommitResponse errorResponse(ErrorCode error) {
+        return response(Map.of(), error);
     }
 
-    private OffsetCommitResponse answer(Map<Partition, Short> errors, ErrorCode otherwise) {
-        List<OffsetCommitResponseTopic> topics = new ArrayList<>(asked.size());
-        for (OffsetCommitRequestTopic topic : asked) {
+    private OffsetCommitResponse response(Map<Partition, Short> errors, ErrorCode defaultError) {
+        List<OffsetCommitResponseTopic> topics = new ArrayList<>(requested.size());
+        for (OffsetCommitRequestTopic topic : requested) {
             List<OffsetCommitResponsePartition> partitions =
                     new ArrayList<>(topic.partitions().size());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
@@ -85,7 +85,7 @@ record OffsetCommitTopics(
                 short error = absent != null
                         ? absent.code()
                         : errors.getOrDefault(
-                                new Partition(topic.name(), partition.partitionIndex()), otherwise.code());
+                                new Partition(topic.name(), partition.partitionIndex()), defaultError.code());
                 partitions.add(new OffsetCommitResponsePartition(partition.partitionIndex(), error));
             }
             topics.add(new OffsetCommitResponseTopic(topic.name(), topic.topicId(), partitions));

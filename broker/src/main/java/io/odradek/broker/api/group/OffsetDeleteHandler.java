@@ -1,11 +1,11 @@
 package io.odradek.broker.api.group;
 
-import io.odradek.broker.api.Answer;
+import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -65,21 +65,21 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest> {
                     .topic(topic.name())
                     .map(image -> image.partitions().size())
                     .orElse(0);
-            Map<Boolean, List<OffsetDeleteRequestPartition>> there = topic.partitions().stream()
+            Map<Boolean, List<OffsetDeleteRequestPartition>> byExistence = topic.partitions().stream()
                     .collect(
                             Collectors.partitioningBy(p -> p.partitionIndex() >= 0 && p.partitionIndex() < partitions));
-            add(known, topic.name(), there.getOrDefault(true, List.of()));
-            add(missing, topic.name(), there.getOrDefault(false, List.of()));
+            add(known, topic.name(), byExistence.getOrDefault(true, List.of()));
+            add(missing, topic.name(), byExistence.getOrDefault(false, List.of()));
         }
-        RequestOrigin from = Origins.of(context);
-        OffsetDeleteRequest rest = new OffsetDeleteRequest(request.groupId(), known);
-        Step<GroupRequests, OffsetDeleteResponse> step =
-                (groups, to, now, out) -> groups.offsetDelete(from, rest, to, now, out);
-        coordinators.ask(
+        RequestOrigin origin = RequestOrigins.of(context);
+        OffsetDeleteRequest knownRequest = new OffsetDeleteRequest(request.groupId(), known);
+        CoordinatorStep<GroupRequests, OffsetDeleteResponse> step =
+                (groups, to, now, out) -> groups.offsetDelete(origin, knownRequest, to, now, out);
+        coordinators.submit(
                 request.groupId(),
-                Access.WRITE,
+                CoordinatorAccess.WRITE,
                 step,
-                new Answer<>(answer -> responder.reply(with(answer, missing)), OffsetDeleteHandler::failed));
+                new CoordinatorCallback<>(response -> responder.reply(withMissing(response, missing)), OffsetDeleteHandler::failed));
     }
 
     private static void add(
@@ -98,13 +98,13 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest> {
     }
 
     /** Each topic once, though some of its partitions may be missing. */
-    private static OffsetDeleteResponse with(OffsetDeleteResponse answer, List<OffsetDeleteRequestTopic> missing) {
-        if (missing.isEmpty() || answer.errorCode() != ErrorCode.NONE.code()) {
-            return answer;
+    private static OffsetDeleteResponse withMissing(OffsetDeleteResponse response, List<OffsetDeleteRequestTopic> missing) {
+        if (missing.isEmpty() || response.errorCode() != ErrorCode.NONE.code()) {
+            return response;
         }
         Map<String, List<OffsetDeleteResponsePartition>> all = new LinkedHashMap<>();
         Stream.concat(
-                        answer.topics().stream(),
+                        response.topics().stream(),
                         missing.stream().map(topic -> failed(topic, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)))
                 .forEach(topic -> all.computeIfAbsent(topic.name(), _ -> new ArrayList<>())
                         .addAll(topic.partitions()));

@@ -1,12 +1,12 @@
 package io.odradek.broker.api.group;
 
-import io.odradek.broker.api.Answer;
-import io.odradek.broker.api.Gather;
+import io.odradek.broker.api.CoordinatorCallback;
+import io.odradek.broker.api.ResponseCollector;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -22,11 +22,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * OffsetFetch: each group is asked for by itself, by topic names and ids; {@link OffsetTopics}
+ * OffsetFetch: each group is asked for by itself, by topic names and ids; {@link OffsetFetchTopics}
  * translates. Version 0, which read from ZooKeeper, is answered like version 1.
  */
 final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> {
-    private static final short SEVERAL_GROUPS = 8;
+    private static final short BATCHED_VERSION = 8;
 
     private final Coordinators<? extends GroupRequests> coordinators;
     private final MetadataView metadata;
@@ -54,34 +54,34 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> {
     @Override
     public void handle(RequestContext context, OffsetFetchRequest request, Responder responder) {
         short version = context.apiVersion();
-        RequestOrigin from = Origins.of(context);
-        Gather.<OffsetFetchRequestGroup, OffsetFetchResponseGroup>each(
+        RequestOrigin origin = RequestOrigins.of(context);
+        ResponseCollector.<OffsetFetchRequestGroup, OffsetFetchResponseGroup>collect(
                 groups(request, version),
                 (group, to) -> {
-                    OffsetTopics topics = OffsetTopics.of(metadata.current(), group, version);
-                    Step<GroupRequests, OffsetFetchResponseGroup> step = (groups, reply, now, out) ->
-                            groups.offsetFetch(from, topics.known(), request.requireStable(), reply, now, out);
-                    coordinators.ask(
+                    OffsetFetchTopics topics = OffsetFetchTopics.of(metadata.current(), group, version);
+                    CoordinatorStep<GroupRequests, OffsetFetchResponseGroup> step = (groups, reply, now, out) ->
+                            groups.offsetFetch(origin, topics.known(), request.requireStable(), reply, now, out);
+                    coordinators.submit(
                             group.groupId(),
-                            Access.READ,
+                            CoordinatorAccess.READ,
                             step,
-                            new Answer<>(
-                                    answer -> to.send(topics.answer(metadata.current(), answer)),
+                            new CoordinatorCallback<>(
+                                    result -> to.send(topics.response(metadata.current(), result)),
                                     error -> failed(group, error)));
                 },
                 group -> error -> failed(group, error),
-                answers -> responder.reply(response(request, version, answers)));
+                results -> responder.reply(response(request, version, results)));
     }
 
     private static List<OffsetFetchRequestGroup> groups(OffsetFetchRequest request, short version) {
-        return version >= SEVERAL_GROUPS ? request.groups() : List.of(OldOffsetFetch.group(request));
+        return version >= BATCHED_VERSION ? request.groups() : List.of(LegacyOffsetFetch.group(request));
     }
 
     private static OffsetFetchResponse response(
-            OffsetFetchRequest request, short version, List<OffsetFetchResponseGroup> answers) {
-        return version >= SEVERAL_GROUPS
-                ? OffsetFetchResponse.builder().groups(answers).build()
-                : OldOffsetFetch.response(request, version, answers.getFirst());
+            OffsetFetchRequest request, short version, List<OffsetFetchResponseGroup> results) {
+        return version >= BATCHED_VERSION
+                ? OffsetFetchResponse.builder().groups(results).build()
+                : LegacyOffsetFetch.response(request, version, results.getFirst());
     }
 
     private static OffsetFetchResponseGroup failed(OffsetFetchRequestGroup group, ErrorCode error) {

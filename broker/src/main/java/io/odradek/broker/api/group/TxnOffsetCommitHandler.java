@@ -4,7 +4,7 @@ import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -28,12 +28,12 @@ import java.util.Optional;
 
 /** TxnOffsetCommit: a producer commits a group's offsets within its transaction. */
 final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest> {
-    private static final short KNOWS_ABORTABLE = 4;
+    private static final short ABORTABLE_ERROR_VERSION = 4;
 
     /** From here on the group's partition becomes part of the transaction by this request (KIP-890). */
-    private static final short JOINS = 5;
+    private static final short IMPLICIT_ADD_PARTITION_VERSION = 5;
 
-    private static final short BY_TOPIC_ID = 6;
+    private static final short TOPIC_ID_VERSION = 6;
 
     private final Coordinators<? extends GroupRequests> coordinators;
     private final MetadataView metadata;
@@ -61,9 +61,9 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest>
     @Override
     public void handle(RequestContext context, TxnOffsetCommitRequest request, Responder responder) {
         short version = context.apiVersion();
-        OffsetCommitTopics topics = OffsetCommitTopics.of(metadata.current(), topics(request), version >= BY_TOPIC_ID);
+        OffsetCommitTopics topics = OffsetCommitTopics.of(metadata.current(), topics(request), version >= TOPIC_ID_VERSION);
         if (topics.known().isEmpty()) {
-            responder.reply(answer(topics.refused(ErrorCode.UNKNOWN_SERVER_ERROR)));
+            responder.reply(response(topics.errorResponse(ErrorCode.UNKNOWN_SERVER_ERROR)));
             return;
         }
         OffsetCommitRequest commit = OffsetCommitRequest.builder()
@@ -73,20 +73,20 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest>
                 .groupInstanceId(request.groupInstanceId())
                 .topics(topics.known())
                 .build();
-        RequestOrigin from = Origins.of(context);
-        Step<GroupRequests, OffsetCommitResponse> step =
-                (groups, to, now, out) -> groups.transactionalCommit(from, commit, to, now, out);
+        RequestOrigin origin = RequestOrigins.of(context);
+        CoordinatorStep<GroupRequests, OffsetCommitResponse> step =
+                (groups, to, now, out) -> groups.transactionalCommit(origin, commit, to, now, out);
         TransactionalWriter writer = new TransactionalWriter(
-                new TransactionalClient(request.transactionalId(), version >= JOINS),
+                new TransactionalClient(request.transactionalId(), version >= IMPLICIT_ADD_PARTITION_VERSION),
                 request.producerId(),
                 request.producerEpoch());
-        coordinators.askWithin(
+        coordinators.submitTransactional(
                 writer,
                 request.groupId(),
                 step,
                 ReplyTo.of(
-                        answered -> responder.reply(answer(topics.answer(answered))),
-                        why -> responder.reply(answer(topics.refused(known(why, version))))));
+                        committed -> responder.reply(response(topics.response(committed))),
+                        error -> responder.reply(response(topics.errorResponse(toClientError(error, version))))));
     }
 
     private static List<OffsetCommitRequestTopic> topics(TxnOffsetCommitRequest request) {
@@ -106,19 +106,19 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest>
     }
 
     /** Producers know few errors here, and give up at others. */
-    private static ErrorCode known(ErrorCode error, short version) {
+    private static ErrorCode toClientError(ErrorCode error, short version) {
         return switch (error) {
             case CONCURRENT_TRANSACTIONS -> ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
             case NOT_LEADER_OR_FOLLOWER -> ErrorCode.NOT_COORDINATOR;
             case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
-            case TRANSACTION_ABORTABLE -> version < KNOWS_ABORTABLE ? ErrorCode.INVALID_TXN_STATE : error;
+            case TRANSACTION_ABORTABLE -> version < ABORTABLE_ERROR_VERSION ? ErrorCode.INVALID_TXN_STATE : error;
             default -> error;
         };
     }
 
-    private static TxnOffsetCommitResponse answer(OffsetCommitResponse answered) {
+    private static TxnOffsetCommitResponse response(OffsetCommitResponse committed) {
         return TxnOffsetCommitResponse.builder()
-                .topics(answered.topics().stream()
+                .topics(committed.topics().stream()
                         .map(topic -> new TxnOffsetCommitResponseTopic(
                                 topic.name(),
                                 topic.topicId(),

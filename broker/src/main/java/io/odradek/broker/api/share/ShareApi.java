@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An API of share groups; it is refused while {@code share.version} is 0. */
 record ShareApi<Q extends Request>(
-        ApiKey key, short minVersion, short maxVersion, MetadataView metadata, Service<Q> service, Refusal<Q> refusal)
+        ApiKey key, short minVersion, short maxVersion, MetadataView metadata, Service<Q> service, ErrorResponseFactory<Q> errorResponse)
         implements ApiHandler<Q> {
 
     interface Service<Q> {
@@ -22,17 +22,17 @@ record ShareApi<Q extends Request>(
     }
 
     /** The answer in which all of a request has failed. */
-    interface Refusal<Q> {
+    interface ErrorResponseFactory<Q> {
         Response of(Q request, ErrorCode error, @Nullable String message);
     }
 
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
-        if (!FeatureLevels.refusesShareGroups(metadata.current())) {
+        if (!FeatureLevels.shareGroupsDisabled(metadata.current())) {
             service.serve(context, request, responder);
         } else {
             responder.reply(
-                    refusal.of(
+                    errorResponse.of(
                             request,
                             ErrorCode.UNSUPPORTED_VERSION,
                             "Share groups are off in this cluster. To turn them on: kafka-features.sh upgrade --feature share.version=2"));
@@ -41,6 +41,6 @@ record ShareApi<Q extends Request>(
 
     @Override
     public Optional<Response> failure(RequestContext context, Q request, ErrorCode error, String message) {
-        return Optional.of(refusal.of(request, error, message));
+        return Optional.of(errorResponse.of(request, error, message));
     }
 }

@@ -2,10 +2,10 @@ package io.odradek.broker.api.share;
 
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
-import io.odradek.broker.coordinator.share.ShareKey;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
-import io.odradek.broker.queue.Queues;
+import io.odradek.broker.queue.SharePartitionManager;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
@@ -24,48 +24,48 @@ public final class ShareApis {
     }
 
     /** Of members and operators, which the group coordinator answers. */
-    public static List<ApiHandler<?>> ofGroups(ShareGroups groups, MetadataView metadata) {
+    public static List<ApiHandler<?>> groupHandlers(ShareGroupHandlers groups, MetadataView metadata) {
         ShareApis apis = new ShareApis(metadata);
-        apis.add(ApiKey.SHARE_GROUP_HEARTBEAT, 1, 1, groups::heartbeat, ShareGroups::heartbeatRefusal);
-        apis.add(ApiKey.SHARE_GROUP_DESCRIBE, 1, 1, groups::describe, ShareGroups::describeRefusal);
+        apis.add(ApiKey.SHARE_GROUP_HEARTBEAT, 1, 1, groups::heartbeat, ShareGroupHandlers::heartbeatError);
+        apis.add(ApiKey.SHARE_GROUP_DESCRIBE, 1, 1, groups::describe, ShareGroupHandlers::describeError);
         return apis.all;
     }
 
     /** Those that touch partitions and their progress. */
-    public static List<ApiHandler<?>> ofQueues(
-            Queues queues, StartOffsets offsets, Coordinators<ShareCoordinator> coordinators, MetadataView metadata) {
+    public static List<ApiHandler<?>> partitionHandlers(
+            SharePartitionManager sharePartitions, ShareGroupOffsetsHandlers offsets, Coordinators<ShareCoordinator> coordinators, MetadataView metadata) {
         ShareApis apis = new ShareApis(metadata);
-        ShareFetches fetches = new ShareFetches(queues, metadata);
-        apis.add(ApiKey.SHARE_FETCH, 1, 2, fetches::fetch, ShareFetches::fetchRefusal);
-        apis.add(ApiKey.SHARE_ACKNOWLEDGE, 1, 2, fetches::acknowledge, ShareFetches::acknowledgeRefusal);
-        apis.add(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, offsets::describe, StartOffsets::describeRefusal);
-        apis.add(ApiKey.ALTER_SHARE_GROUP_OFFSETS, 0, 0, offsets::alter, StartOffsets::alterRefusal);
-        apis.add(ApiKey.DELETE_SHARE_GROUP_OFFSETS, 0, 0, offsets::delete, StartOffsets::deleteRefusal);
-        apis.add(ApiKey.INITIALIZE_SHARE_GROUP_STATE, 0, StateApi.INITIALIZE, coordinators);
+        ShareSessionHandlers fetches = new ShareSessionHandlers(sharePartitions, metadata);
+        apis.add(ApiKey.SHARE_FETCH, 1, 2, fetches::fetch, ShareSessionHandlers::fetchError);
+        apis.add(ApiKey.SHARE_ACKNOWLEDGE, 1, 2, fetches::acknowledge, ShareSessionHandlers::acknowledgeError);
+        apis.add(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, offsets::describe, ShareGroupOffsetsHandlers::describeError);
+        apis.add(ApiKey.ALTER_SHARE_GROUP_OFFSETS, 0, 0, offsets::alter, ShareGroupOffsetsHandlers::alterError);
+        apis.add(ApiKey.DELETE_SHARE_GROUP_OFFSETS, 0, 0, offsets::delete, ShareGroupOffsetsHandlers::deleteError);
+        apis.add(ApiKey.INITIALIZE_SHARE_GROUP_STATE, 0, ShareStateApi.INITIALIZE, coordinators);
         apis.<ReadShareGroupStateRequest>add(
                 ApiKey.READ_SHARE_GROUP_STATE,
                 0,
                 0,
                 (_, request, responder) -> {
                     if (request.standBy()) {
-                        responder.reply(standBy(queues, request));
+                        responder.reply(standBy(sharePartitions, request));
                     } else {
-                        StateApi.READ.serve(coordinators, request, responder);
+                        ShareStateApi.READ.serve(coordinators, request, responder);
                     }
                 },
-                StateApi.READ::refusal);
-        apis.add(ApiKey.WRITE_SHARE_GROUP_STATE, 1, StateApi.WRITE, coordinators);
-        apis.add(ApiKey.DELETE_SHARE_GROUP_STATE, 0, StateApi.DELETE, coordinators);
-        apis.add(ApiKey.READ_SHARE_GROUP_STATE_SUMMARY, 1, StateApi.SUMMARY, coordinators);
+                ShareStateApi.READ::errorResponse);
+        apis.add(ApiKey.WRITE_SHARE_GROUP_STATE, 1, ShareStateApi.WRITE, coordinators);
+        apis.add(ApiKey.DELETE_SHARE_GROUP_STATE, 0, ShareStateApi.DELETE, coordinators);
+        apis.add(ApiKey.READ_SHARE_GROUP_STATE_SUMMARY, 1, ShareStateApi.SUMMARY, coordinators);
         return apis.all;
     }
 
     /** Nobody is told what comes of it: the leader says it again. */
-    private static Response standBy(Queues queues, ReadShareGroupStateRequest request) {
+    private static Response standBy(SharePartitionManager sharePartitions, ReadShareGroupStateRequest request) {
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
-                queues.standBy(
-                        new ShareKey(request.groupId(), topic.topicId(), partition.partition()),
+                sharePartitions.standBy(
+                        new SharePartitionKey(request.groupId(), topic.topicId(), partition.partition()),
                         partition.leaderEpoch());
             }
         }
@@ -73,12 +73,12 @@ public final class ShareApis {
     }
 
     private <Q extends Request> void add(
-            ApiKey key, int max, StateApi<Q, ?> api, Coordinators<ShareCoordinator> coordinators) {
-        this.<Q>add(key, 0, max, (_, request, responder) -> api.serve(coordinators, request, responder), api::refusal);
+            ApiKey key, int max, ShareStateApi<Q, ?> api, Coordinators<ShareCoordinator> coordinators) {
+        this.<Q>add(key, 0, max, (_, request, responder) -> api.serve(coordinators, request, responder), api::errorResponse);
     }
 
     private <Q extends Request> void add(
-            ApiKey key, int min, int max, ShareApi.Service<Q> service, ShareApi.Refusal<Q> refusal) {
-        all.add(new ShareApi<>(key, (short) min, (short) max, metadata, service, refusal));
+            ApiKey key, int min, int max, ShareApi.Service<Q> service, ShareApi.ErrorResponseFactory<Q> errorResponse) {
+        all.add(new ShareApi<>(key, (short) min, (short) max, metadata, service, errorResponse));
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.broker.api.streams;
 
-import io.odradek.broker.api.WantedTopics;
+import io.odradek.broker.api.StreamsTopicCreator;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.metadata.MetadataView;
@@ -12,8 +12,8 @@ public final class StreamsApis {
     private StreamsApis() {}
 
     public static List<ApiHandler<?>> handlers(
-            Coordinators<? extends GroupRequests> coordinators, MetadataView view, WantedTopics topics) {
-        StreamsGroups groups = new StreamsGroups(coordinators, view);
+            Coordinators<? extends GroupRequests> coordinators, MetadataView view, StreamsTopicCreator topics) {
+        StreamsGroupRouter groups = new StreamsGroupRouter(coordinators, view);
         return List.of(
                 new StreamsHeartbeatHandler(groups, topics),
                 new StreamsDescribeHandler(groups),

@@ -1,8 +1,8 @@
 package io.odradek.broker.api.streams;
 
-import io.odradek.broker.api.Authorized;
-import io.odradek.broker.api.Gather;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.api.AuthorizedOperations;
+import io.odradek.broker.api.ResponseCollector;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** StreamsGroupDescribe: each group as its coordinator sees it. */
-record StreamsDescribeHandler(StreamsGroups groups) implements ApiHandler<StreamsGroupDescribeRequest> {
+record StreamsDescribeHandler(StreamsGroupRouter groups) implements ApiHandler<StreamsGroupDescribeRequest> {
     @Override
     public ApiKey key() {
         return ApiKey.STREAMS_GROUP_DESCRIBE;
@@ -35,7 +35,7 @@ record StreamsDescribeHandler(StreamsGroups groups) implements ApiHandler<Stream
 
     @Override
     public void handle(RequestContext context, StreamsGroupDescribeRequest request, Responder responder) {
-        Gather.<String, DescribedGroup>each(
+        ResponseCollector.<String, DescribedGroup>collect(
                 request.groupIds(),
                 (id, to) -> describe(id, context.apiVersion(), request, to),
                 id -> error -> failed(id, error, null),
@@ -47,17 +47,17 @@ record StreamsDescribeHandler(StreamsGroups groups) implements ApiHandler<Stream
             to.fail(ErrorCode.INVALID_GROUP_ID);
             return;
         }
-        groups.ask(
+        groups.submit(
                 id,
-                Access.READ,
+                CoordinatorAccess.READ,
                 (protocol, _, _) -> protocol.describe(id, version, request.includeTopologyDescription()),
                 (error, message) -> failed(id, error, message),
-                group -> to.send(request.includeAuthorizedOperations() ? withRights(group) : group));
+                group -> to.send(request.includeAuthorizedOperations() ? withAuthorizedOperations(group) : group));
     }
 
-    private static DescribedGroup withRights(DescribedGroup group) {
+    private static DescribedGroup withAuthorizedOperations(DescribedGroup group) {
         return group.errorCode() == ErrorCode.NONE.code()
-                ? group.toBuilder().authorizedOperations(Authorized.GROUP).build()
+                ? group.toBuilder().authorizedOperations(AuthorizedOperations.GROUP).build()
                 : group;
     }
 

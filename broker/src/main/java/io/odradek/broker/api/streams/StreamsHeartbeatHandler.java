@@ -1,11 +1,11 @@
 package io.odradek.broker.api.streams;
 
-import io.odradek.broker.api.WantedTopics;
-import io.odradek.broker.api.group.Origins;
+import io.odradek.broker.api.StreamsTopicCreator;
+import io.odradek.broker.api.group.RequestOrigins;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.group.streams.HeartbeatOutcome;
-import io.odradek.broker.coordinator.group.streams.Status;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.group.streams.StreamsHeartbeatResult;
+import io.odradek.broker.coordinator.group.streams.StreamsGroupStatus;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** StreamsGroupHeartbeat. Internal topics that the group lacks are created in the member's name. */
-record StreamsHeartbeatHandler(StreamsGroups groups, WantedTopics topics)
+record StreamsHeartbeatHandler(StreamsGroupRouter groups, StreamsTopicCreator topics)
         implements ApiHandler<StreamsGroupHeartbeatRequest> {
     @Override
     public ApiKey key() {
@@ -40,46 +40,46 @@ record StreamsHeartbeatHandler(StreamsGroups groups, WantedTopics topics)
 
     @Override
     public void handle(RequestContext context, StreamsGroupHeartbeatRequest request, Responder responder) {
-        RequestOrigin from = Origins.of(context);
-        groups.ask(
+        RequestOrigin origin = RequestOrigins.of(context);
+        groups.submit(
                 request.groupId(),
-                Access.WRITE,
-                (protocol, now, out) -> protocol.heartbeat(from, request, now, out),
-                HeartbeatOutcome::refusal,
+                CoordinatorAccess.WRITE,
+                (protocol, now, out) -> protocol.heartbeat(origin, request, now, out),
+                StreamsHeartbeatResult::failure,
                 outcome -> respond(context, outcome, responder));
     }
 
-    private void respond(RequestContext context, HeartbeatOutcome outcome, Responder responder) {
+    private void respond(RequestContext context, StreamsHeartbeatResult outcome, Responder responder) {
         if (outcome.missing().isEmpty()) {
             responder.reply(outcome.response());
             return;
         }
-        context.rights()
+        context.permissions()
                 .decideCreation(
                         outcome.missing().stream().map(CreatableTopic::name).toList(),
                         () -> responder.reply(create(context, outcome)));
     }
 
     /** Does not wait for them: the member is told what has gone wrong so far, and asks again. */
-    private StreamsGroupHeartbeatResponse create(RequestContext context, HeartbeatOutcome outcome) {
+    private StreamsGroupHeartbeatResponse create(RequestContext context, StreamsHeartbeatResult outcome) {
         List<CreatableTopic> allowed = new ArrayList<>();
-        List<String> troubles = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (CreatableTopic topic : outcome.missing()) {
-            if (context.rights().mayCreate(topic.name())) {
+            if (context.permissions().mayCreate(topic.name())) {
                 allowed.add(topic);
-                topics.failure(topic.name()).ifPresent(why -> troubles.add(topic.name() + " (" + why + ")"));
+                topics.failure(topic.name()).ifPresent(reason -> problems.add(topic.name() + " (" + reason + ")"));
             } else {
-                troubles.add(topic.name() + " (the client needs the right to create it)");
+                problems.add(topic.name() + " (the client needs the right to create it)");
             }
         }
         topics.create(context, allowed);
-        if (troubles.isEmpty()) {
+        if (problems.isEmpty()) {
             return outcome.response();
         }
-        var why = Status.MISSING_INTERNAL_TOPICS.saying("Internal topics cannot be created: " + Status.some(troubles));
+        var reason = StreamsGroupStatus.MISSING_INTERNAL_TOPICS.withDetail("Internal topics cannot be created: " + StreamsGroupStatus.abbreviate(problems));
         return outcome.response().toBuilder()
                 .status(Objects.requireNonNull(outcome.response().status()).stream()
-                        .map(status -> Status.MISSING_INTERNAL_TOPICS.is(status) ? why : status)
+                        .map(status -> StreamsGroupStatus.MISSING_INTERNAL_TOPICS.is(status) ? reason : status)
                         .toList())
                 .build();
     }
@@ -87,6 +87,6 @@ record StreamsHeartbeatHandler(StreamsGroups groups, WantedTopics topics)
     @Override
     public Optional<Response> failure(
             RequestContext context, StreamsGroupHeartbeatRequest request, ErrorCode error, String message) {
-        return Optional.of(HeartbeatOutcome.refusal(error, message).response());
+        return Optional.of(StreamsHeartbeatResult.failure(error, message).response());
     }
 }

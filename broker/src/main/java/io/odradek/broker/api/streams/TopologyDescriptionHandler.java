@@ -1,6 +1,6 @@
 package io.odradek.broker.api.streams;
 
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** StreamsGroupTopologyDescriptionUpdate (KIP-1331): a member that was asked names its processors. */
-record TopologyDescriptionHandler(StreamsGroups groups)
+record TopologyDescriptionHandler(StreamsGroupRouter groups)
         implements ApiHandler<StreamsGroupTopologyDescriptionUpdateRequest> {
     @Override
     public ApiKey key() {
@@ -33,10 +33,10 @@ record TopologyDescriptionHandler(StreamsGroups groups)
     @Override
     public void handle(
             RequestContext context, StreamsGroupTopologyDescriptionUpdateRequest request, Responder responder) {
-        groups.ask(
+        groups.submit(
                 request.groupId(),
-                Access.WRITE,
-                (protocol, _, _) -> protocol.keepDescription(request),
+                CoordinatorAccess.WRITE,
+                (protocol, _, _) -> protocol.updateDescription(request),
                 TopologyDescriptionHandler::failed,
                 responder::reply);
     }

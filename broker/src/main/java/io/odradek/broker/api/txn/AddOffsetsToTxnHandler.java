@@ -1,13 +1,13 @@
 package io.odradek.broker.api.txn;
 
-import io.odradek.broker.api.InternalTopics;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.api.InternalTopicCreator;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Step;
-import io.odradek.broker.coordinator.txn.Producer;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.txn.ProducerIdAndEpoch;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
-import io.odradek.broker.coordinator.txn.TransactionCoordinator.Verified;
+import io.odradek.broker.coordinator.txn.TransactionCoordinator.VerificationResult;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -26,12 +26,12 @@ import java.util.Optional;
 
 /** AddOffsetsToTxn: a group's partition of {@code __consumer_offsets} becomes part of a transaction. */
 final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest> {
-    private static final int KNOWS_FENCED = 2;
+    private static final int PRODUCER_FENCED_VERSION = 2;
 
     private final Coordinators<TransactionCoordinator> coordinators;
     private final MetadataView metadata;
-    private final InternalTopics topics;
-    private final InternalTopics.Plan groups;
+    private final InternalTopicCreator topics;
+    private final InternalTopicCreator.TopicSpec groups;
 
     /**
      * @param groups the topic that groups are kept in
@@ -39,8 +39,8 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest>
     AddOffsetsToTxnHandler(
             Coordinators<TransactionCoordinator> coordinators,
             MetadataView metadata,
-            InternalTopics topics,
-            InternalTopics.Plan groups) {
+            InternalTopicCreator topics,
+            InternalTopicCreator.TopicSpec groups) {
         this.coordinators = coordinators;
         this.metadata = metadata;
         this.topics = topics;
@@ -69,36 +69,36 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest>
         Optional<TopicImage> topic = image.topic(groups.name());
         if (topic.isEmpty()) {
             topics.create(context, groups, image.brokers().size());
-            responder.reply(answer(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code()));
+            responder.reply(response(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code()));
             return;
         }
         int partition = CoordinatorTopics.partitionOf(
                 request.groupId(), topic.get().partitions().size());
-        Producer by = new Producer(request.producerId(), request.producerEpoch());
-        Step<TransactionCoordinator, Verified> step = (coordinator, to, now, out) -> coordinator.add(
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
+        CoordinatorStep<TransactionCoordinator, VerificationResult> step = (coordinator, to, now, out) -> coordinator.addPartitions(
                 request.transactionalId(),
-                by,
+                producer,
                 Map.of(groups.name(), List.of(partition)),
                 TransactionCoordinator.BEFORE_KIP_890,
                 to,
                 now,
                 out);
-        coordinators.ask(
+        coordinators.submit(
                 request.transactionalId(),
-                Access.WRITE,
+                CoordinatorAccess.WRITE,
                 step,
                 ReplyTo.of(
-                        verified -> responder.reply(answer(Fenced.code(verified.error(), version, KNOWS_FENCED))),
-                        why -> responder.reply(answer(why.code()))));
+                        verified -> responder.reply(response(ProducerFencedErrors.code(verified.error(), version, PRODUCER_FENCED_VERSION))),
+                        error -> responder.reply(response(error.code()))));
     }
 
-    private static AddOffsetsToTxnResponse answer(short error) {
+    private static AddOffsetsToTxnResponse response(short error) {
         return AddOffsetsToTxnResponse.builder().errorCode(error).build();
     }
 
     @Override
     public Optional<Response> failure(
             RequestContext context, AddOffsetsToTxnRequest request, ErrorCode error, String message) {
-        return Optional.of(answer(error.code()));
+        return Optional.of(response(error.code()));
     }
 }

@@ -1,14 +1,14 @@
 package io.odradek.broker.api.txn;
 
-import io.odradek.broker.api.Answer;
-import io.odradek.broker.api.Gather;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.api.CoordinatorCallback;
+import io.odradek.broker.api.ResponseCollector;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Step;
-import io.odradek.broker.coordinator.txn.Producer;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.txn.ProducerIdAndEpoch;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
-import io.odradek.broker.coordinator.txn.TransactionCoordinator.Verified;
+import io.odradek.broker.coordinator.txn.TransactionCoordinator.VerificationResult;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -35,9 +35,9 @@ import java.util.TreeMap;
  * partitions' leaders ask, for several transactions at once, whether they may take records.
  */
 final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRequest> {
-    private static final int KNOWS_FENCED = 2;
-    private static final int BY_BROKERS = 4;
-    private static final int KNOWS_ABORTABLE = 5;
+    private static final int PRODUCER_FENCED_VERSION = 2;
+    private static final int INTER_BROKER_VERSION = 4;
+    private static final int ABORTABLE_ERROR_VERSION = 5;
 
     private final Coordinators<TransactionCoordinator> coordinators;
     private final MetadataView metadata;
@@ -65,25 +65,25 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
     @Override
     public void handle(RequestContext context, AddPartitionsToTxnRequest request, Responder responder) {
         short version = context.apiVersion();
-        if (version >= BY_BROKERS) {
+        if (version >= INTER_BROKER_VERSION) {
             fromBroker(request, version, responder);
             return;
         }
         List<AddPartitionsToTxnTopic> topics = request.v3AndBelowTopics();
         ClusterImage image = metadata.current();
         if (!topics.stream().allMatch(topic -> exists(image, topic))) {
-            responder.reply(client(
+            responder.reply(clientResponse(
                     topics.stream().map(topic -> notAttempted(image, topic)).toList()));
             return;
         }
-        Producer by = new Producer(request.v3AndBelowProducerId(), request.v3AndBelowProducerEpoch());
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.v3AndBelowProducerId(), request.v3AndBelowProducerEpoch());
         String id = request.v3AndBelowTransactionalId();
-        Step<TransactionCoordinator, Verified> step = (coordinator, to, now, out) ->
-                coordinator.add(id, by, byTopic(topics), TransactionCoordinator.BEFORE_KIP_890, to, now, out);
-        ReplyTo<Verified> to = ReplyTo.of(
-                verified -> responder.reply(client(all(topics, Fenced.code(verified.error(), version, KNOWS_FENCED)))),
-                why -> responder.reply(client(all(topics, why.code()))));
-        coordinators.ask(id, Access.WRITE, step, to);
+        CoordinatorStep<TransactionCoordinator, VerificationResult> step = (coordinator, to, now, out) ->
+                coordinator.addPartitions(id, producer, byTopic(topics), TransactionCoordinator.BEFORE_KIP_890, to, now, out);
+        ReplyTo<VerificationResult> to = ReplyTo.of(
+                verified -> responder.reply(clientResponse(all(topics, ProducerFencedErrors.code(verified.error(), version, PRODUCER_FENCED_VERSION)))),
+                cause -> responder.reply(clientResponse(all(topics, cause.code()))));
+        coordinators.submit(id, CoordinatorAccess.WRITE, step, to);
     }
 
     private static boolean exists(ClusterImage image, AddPartitionsToTxnTopic topic) {
@@ -117,47 +117,47 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
     }
 
     private void fromBroker(AddPartitionsToTxnRequest request, short version, Responder responder) {
-        Gather.<AddPartitionsToTxnTransaction, AddPartitionsToTxnResult>each(
+        ResponseCollector.<AddPartitionsToTxnTransaction, AddPartitionsToTxnResult>collect(
                 request.transactions(),
-                (transaction, to) -> coordinators.ask(
+                (transaction, to) -> coordinators.submit(
                         transaction.transactionalId(),
-                        Access.WRITE,
+                        CoordinatorAccess.WRITE,
                         step(transaction),
-                        new Answer<>(
+                        new CoordinatorCallback<>(
                                 verified -> to.send(result(transaction, verified, version)),
-                                why -> new Verified(why, -1))),
-                transaction -> why -> result(transaction, new Verified(why, -1), version),
+                                cause -> new VerificationResult(cause, -1))),
+                transaction -> cause -> result(transaction, new VerificationResult(cause, -1), version),
                 results -> responder.reply(AddPartitionsToTxnResponse.builder()
                         .resultsByTransaction(results)
                         .build()));
     }
 
     private static AddPartitionsToTxnResult result(
-            AddPartitionsToTxnTransaction transaction, Verified verified, short version) {
+            AddPartitionsToTxnTransaction transaction, VerificationResult verificationResult, short version) {
         return new AddPartitionsToTxnResult(
                 transaction.transactionalId(),
-                all(transaction.topics(), code(verified.error(), version)),
-                verified.startedMs());
+                all(transaction.topics(), code(verificationResult.error(), version)),
+                verificationResult.startedMs());
     }
 
-    private static Step<TransactionCoordinator, Verified> step(AddPartitionsToTxnTransaction transaction) {
-        Producer by = new Producer(transaction.producerId(), transaction.producerEpoch());
+    private static CoordinatorStep<TransactionCoordinator, VerificationResult> step(AddPartitionsToTxnTransaction transaction) {
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
         Map<String, List<Integer>> partitions = byTopic(transaction.topics());
         String id = transaction.transactionalId();
         return transaction.verifyOnly()
-                ? (coordinator, to, _, out) -> coordinator.verify(id, by, partitions, to, out)
+                ? (coordinator, to, _, out) -> coordinator.verify(id, producer, partitions, to, out)
                 : (coordinator, to, now, out) ->
-                        coordinator.add(id, by, partitions, TransactionCoordinator.SINCE_KIP_890, to, now, out);
+                        coordinator.addPartitions(id, producer, partitions, TransactionCoordinator.SINCE_KIP_890, to, now, out);
     }
 
     private static short code(ErrorCode error, short version) {
-        return (error == ErrorCode.TRANSACTION_ABORTABLE && version < KNOWS_ABORTABLE
+        return (error == ErrorCode.TRANSACTION_ABORTABLE && version < ABORTABLE_ERROR_VERSION
                         ? ErrorCode.INVALID_TXN_STATE
                         : error)
                 .code();
     }
 
-    private static AddPartitionsToTxnResponse client(List<AddPartitionsToTxnTopicResult> topics) {
+    private static AddPartitionsToTxnResponse clientResponse(List<AddPartitionsToTxnTopicResult> topics) {
         return AddPartitionsToTxnResponse.builder()
                 .resultsByTopicV3AndBelow(topics)
                 .build();
@@ -179,10 +179,10 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
     public Optional<Response> failure(
             RequestContext context, AddPartitionsToTxnRequest request, ErrorCode error, String message) {
         return Optional.of(
-                context.apiVersion() >= BY_BROKERS
+                context.apiVersion() >= INTER_BROKER_VERSION
                         ? AddPartitionsToTxnResponse.builder()
                                 .errorCode(error.code())
                                 .build()
-                        : client(all(request.v3AndBelowTopics(), error.code())));
+                        : clientResponse(all(request.v3AndBelowTopics(), error.code())));
     }
 }

@@ -1,10 +1,10 @@
 package io.odradek.broker.api.txn;
 
-import io.odradek.broker.api.Answer;
-import io.odradek.broker.api.Gather;
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.api.CoordinatorCallback;
+import io.odradek.broker.api.ResponseCollector;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -43,7 +43,7 @@ final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactio
 
     @Override
     public void handle(RequestContext context, DescribeTransactionsRequest request, Responder responder) {
-        Gather.<String, TransactionState>each(
+        ResponseCollector.<String, TransactionState>collect(
                 request.transactionalIds(),
                 (id, to) -> {
                     if (id.isEmpty()) {
@@ -51,12 +51,12 @@ final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactio
                         return;
                     }
 
-                    Step<TransactionCoordinator, TransactionState> step =
+                    CoordinatorStep<TransactionCoordinator, TransactionState> step =
                             (coordinator, reply, _, out) -> coordinator.describe(id, reply, out);
-                    coordinators.ask(id, Access.READ, step, new Answer<>(to::send, error -> failed(id, error)));
+                    coordinators.submit(id, CoordinatorAccess.READ, step, new CoordinatorCallback<>(to::send, error -> failed(id, error)));
                 },
                 id -> error -> failed(id, error),
-                states -> responder.reply(answer(states)));
+                states -> responder.reply(response(states)));
     }
 
     private static TransactionState failed(String id, ErrorCode error) {
@@ -66,14 +66,14 @@ final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactio
                 .build();
     }
 
-    private static DescribeTransactionsResponse answer(List<TransactionState> states) {
+    private static DescribeTransactionsResponse response(List<TransactionState> states) {
         return DescribeTransactionsResponse.builder().transactionStates(states).build();
     }
 
     @Override
     public Optional<Response> failure(
             RequestContext context, DescribeTransactionsRequest request, ErrorCode error, String message) {
-        return Optional.of(answer(
+        return Optional.of(response(
                 request.transactionalIds().stream().map(id -> failed(id, error)).toList()));
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.broker.api.txn;
 
-import io.odradek.broker.coordinator.txn.Producer;
+import io.odradek.broker.coordinator.txn.ProducerIdAndEpoch;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -13,13 +13,13 @@ import java.util.Optional;
 
 /** EndTxn: commits or aborts. Since KIP-890 its answer has the producer's next epoch. */
 final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
-    private static final int KNOWS_FENCED = 2;
-    private static final int WITH_NEW_EPOCH = 5;
+    private static final int PRODUCER_FENCED_VERSION = 2;
+    private static final int EPOCH_BUMP_VERSION = 5;
 
-    private final Identities identities;
+    private final ProducerIdResolver resolver;
 
-    EndTxnHandler(Identities identities) {
-        this.identities = identities;
+    EndTxnHandler(ProducerIdResolver resolver) {
+        this.resolver = resolver;
     }
 
     @Override
@@ -40,12 +40,12 @@ final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
     @Override
     public void handle(RequestContext context, EndTxnRequest request, Responder responder) {
         short version = context.apiVersion();
-        boolean newEpoch = version >= WITH_NEW_EPOCH;
-        Producer by = new Producer(request.producerId(), request.producerEpoch());
-        identities.ask(
+        boolean newEpoch = version >= EPOCH_BUMP_VERSION;
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
+        resolver.submit(
                 request.transactionalId(),
                 (coordinator, newId, to, now, out) -> coordinator.end(
-                        request.transactionalId(), by, request.committed(), newEpoch, newId, to, now, out),
+                        request.transactionalId(), producer, request.committed(), newEpoch, newId, to, now, out),
                 identity -> responder.reply(
                         identity.error() == ErrorCode.NONE && newEpoch
                                 ? EndTxnResponse.builder()
@@ -57,7 +57,7 @@ final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
 
     private static EndTxnResponse error(ErrorCode error, short version) {
         return EndTxnResponse.builder()
-                .errorCode(Fenced.code(error, version, KNOWS_FENCED))
+                .errorCode(ProducerFencedErrors.code(error, version, PRODUCER_FENCED_VERSION))
                 .build();
     }
 

@@ -1,7 +1,7 @@
 package io.odradek.broker.api.txn;
 
-import io.odradek.broker.api.ProducerIdBlocks;
-import io.odradek.broker.coordinator.txn.Producer;
+import io.odradek.broker.api.ProducerIdManager;
+import io.odradek.broker.coordinator.txn.ProducerIdAndEpoch;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * that shuts out whoever had it before.
  */
 final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
-    private static final int KNOWS_FENCED = 4;
+    private static final int PRODUCER_FENCED_VERSION = 4;
 
-    private final Identities identities;
+    private final ProducerIdResolver resolver;
 
-    InitProducerIdHandler(Identities identities) {
-        this.identities = identities;
+    InitProducerIdHandler(ProducerIdResolver resolver) {
+        this.resolver = resolver;
     }
 
     @Override
@@ -47,32 +47,32 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
         if ((request.producerId() == -1) != (request.producerEpoch() == -1)) {
             responder.reply(error(ErrorCode.INVALID_REQUEST.code()));
         } else if (transactionalId == null) {
-            identities
+            resolver
                     .ids()
                     .next(id -> responder.reply(
-                            id == ProducerIdBlocks.NONE
+                            id == ProducerIdManager.NONE
                                     ? error(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code())
-                                    : answer(new Producer(id, (short) 0))));
+                                    : response(new ProducerIdAndEpoch(id, (short) 0))));
         } else if (transactionalId.isEmpty()) {
             responder.reply(error(ErrorCode.INVALID_REQUEST.code()));
         } else {
-            take(transactionalId, request, context.apiVersion(), responder);
+            initTransactional(transactionalId, request, context.apiVersion(), responder);
         }
     }
 
-    private void take(String id, InitProducerIdRequest request, short version, Responder responder) {
-        Producer claimed = new Producer(request.producerId(), request.producerEpoch());
-        identities.ask(
+    private void initTransactional(String id, InitProducerIdRequest request, short version, Responder responder) {
+        ProducerIdAndEpoch claimed = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
+        resolver.submit(
                 id,
                 (coordinator, newId, to, now, out) ->
-                        coordinator.take(id, request.transactionTimeoutMs(), claimed, newId, to, now, out),
+                        coordinator.initProducerId(id, request.transactionTimeoutMs(), claimed, newId, to, now, out),
                 identity -> responder.reply(
                         identity.error() == ErrorCode.NONE
-                                ? answer(identity.producer())
-                                : error(Fenced.code(identity.error(), version, KNOWS_FENCED))));
+                                ? response(identity.producer())
+                                : error(ProducerFencedErrors.code(identity.error(), version, PRODUCER_FENCED_VERSION))));
     }
 
-    private static InitProducerIdResponse answer(Producer producer) {
+    private static InitProducerIdResponse response(ProducerIdAndEpoch producer) {
         return InitProducerIdResponse.builder()
                 .producerId(producer.id())
                 .producerEpoch(producer.epoch())

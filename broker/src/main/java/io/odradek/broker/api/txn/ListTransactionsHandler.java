@@ -1,8 +1,8 @@
 package io.odradek.broker.api.txn;
 
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionFilter;
 import io.odradek.broker.net.ApiHandler;
@@ -49,16 +49,16 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
             responder.reply(failed(ErrorCode.INVALID_REGULAR_EXPRESSION));
             return;
         }
-        Step<TransactionCoordinator, List<TransactionState>> step =
+        CoordinatorStep<TransactionCoordinator, List<TransactionState>> step =
                 (coordinator, to, now, out) -> coordinator.list(filter, to, now, out);
-        coordinators.askAll(
-                Access.READ,
+        coordinators.submitToAll(
+                CoordinatorAccess.READ,
                 step,
                 gathered -> responder.reply(
                         gathered.error() == ErrorCode.NONE
                                 ? ListTransactionsResponse.builder()
                                         .unknownStateFilters(filter.unknownStates())
-                                        .transactionStates(gathered.answers().stream()
+                                        .transactionStates(gathered.responses().stream()
                                                 .flatMap(List::stream)
                                                 .toList())
                                         .build()

@@ -1,7 +1,7 @@
 package io.odradek.broker.api.txn;
 
-import io.odradek.broker.api.InternalTopics;
-import io.odradek.broker.api.ProducerIdBlocks;
+import io.odradek.broker.api.InternalTopicCreator;
+import io.odradek.broker.api.ProducerIdManager;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.metadata.MetadataView;
@@ -17,16 +17,16 @@ public final class TransactionApis {
      */
     public static List<ApiHandler<?>> handlers(
             Coordinators<TransactionCoordinator> coordinators,
-            ProducerIdBlocks ids,
+            ProducerIdManager ids,
             MetadataView metadata,
-            InternalTopics topics,
-            InternalTopics.Plan groups) {
-        Identities identities = new Identities(ids, coordinators);
+            InternalTopicCreator topics,
+            InternalTopicCreator.TopicSpec groups) {
+        ProducerIdResolver resolver = new ProducerIdResolver(ids, coordinators);
         return List.of(
-                new InitProducerIdHandler(identities),
+                new InitProducerIdHandler(resolver),
                 new AddPartitionsToTxnHandler(coordinators, metadata),
                 new AddOffsetsToTxnHandler(coordinators, metadata, topics, groups),
-                new EndTxnHandler(identities),
+                new EndTxnHandler(resolver),
                 new DescribeTransactionsHandler(coordinators),
                 new ListTransactionsHandler(coordinators));
     }

@@ -2,10 +2,10 @@ package io.odradek.broker.coordinator.group;
 
 import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
-import io.odradek.broker.coordinator.group.classic.Leaves;
+import io.odradek.broker.coordinator.group.classic.ClassicLeaveHandler;
 import io.odradek.broker.coordinator.group.consumer.ConsumerGroup;
 import io.odradek.broker.coordinator.group.consumer.ConsumerProtocol;
-import io.odradek.broker.coordinator.group.offsets.DeletedTopics;
+import io.odradek.broker.coordinator.group.offsets.DeletedTopicOffsetCleaner;
 import io.odradek.broker.coordinator.group.offsets.OffsetCommits;
 import io.odradek.broker.coordinator.group.offsets.OffsetDeletions;
 import io.odradek.broker.coordinator.group.offsets.OffsetExpiry;
@@ -17,16 +17,16 @@ import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.GroupMemory;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.group.shared.GroupType;
-import io.odradek.broker.coordinator.group.shared.Groups;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.group.streams.StreamsGroup;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
-import io.odradek.broker.coordinator.runtime.ReplicatedState;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Step;
-import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -68,20 +68,20 @@ import java.util.stream.Collectors;
  * Offsets and consumer groups change by replay alone; a classic group lives in memory between two
  * of its records, as its protocol has it.
  */
-public final class GroupCoordinator implements ReplicatedState, GroupRequests {
+public final class GroupCoordinator implements CoordinatorStateMachine, GroupRequests {
     /** From this version on a commit to a group that is not there is told so. */
-    private static final int COMMIT_TELLS_MISSING_GROUP = 9;
+    private static final int COMMIT_GROUP_NOT_FOUND_VERSION = 9;
 
     /** From this version on a commit can say the epoch of a member of the consumer protocol. */
-    private static final short COMMIT_TELLS_EPOCH = 9;
+    private static final short COMMIT_MEMBER_EPOCH_VERSION = 9;
 
     /** The first TxnOffsetCommit with GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH. */
-    private static final int TXN_COMMIT_HAS_EXACT_ERRORS = 6;
+    private static final int TXN_COMMIT_EXACT_ERRORS_VERSION = 6;
 
     private final GroupMemory memory;
-    private final RecordCharges charges;
-    private final Groups groups;
-    private final Timers timers = new Timers();
+    private final RecordMemoryAccounting charges;
+    private final GroupTable groups;
+    private final CoordinatorTimers timers = new CoordinatorTimers();
     private final OffsetTable offsets;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
@@ -91,8 +91,8 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     private final OffsetFetches fetches;
     private final OffsetDeletions deletions;
     private final OffsetExpiry expiry;
-    private final DeletedTopics deletedTopics;
-    private final Administration administration;
+    private final DeletedTopicOffsetCleaner deletedTopics;
+    private final GroupAdministration administration;
     private final Consumer<GroupEvent> events;
 
     public GroupCoordinator(GroupSettings settings, RandomGenerator random) {
@@ -102,20 +102,20 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     public GroupCoordinator(
             GroupSettings settings, RandomGenerator random, Consumer<GroupEvent> events, GroupMemory memory) {
         this.memory = memory;
-        this.charges = new RecordCharges(memory);
-        this.groups = new Groups(memory);
+        this.charges = new RecordMemoryAccounting(memory);
+        this.groups = new GroupTable(memory);
         this.offsets = new OffsetTable(memory.state()::charge);
         this.events = events;
         this.classic = new ClassicProtocol(
                 settings.classic(), groups, timers, random, () -> events.accept(GroupEvent.CLASSIC_REBALANCE));
         this.consumer = new ConsumerProtocol(settings, groups, timers, random, classic);
         this.share = new ShareProtocol(settings.share(), groups, timers);
-        this.administration = new Administration(groups, offsets, classic);
+        this.administration = new GroupAdministration(groups, offsets, classic);
         this.streams = new StreamsProtocol(settings.streams(), groups, timers, administration::remove);
         this.commits = new OffsetCommits(settings.offsets(), () -> events.accept(GroupEvent.OFFSET_COMMITTED));
         this.fetches = new OffsetFetches(offsets);
         this.deletions = new OffsetDeletions(offsets);
-        this.deletedTopics = new DeletedTopics(offsets, timers);
+        this.deletedTopics = new DeletedTopicOffsetCleaner(offsets, timers);
         this.expiry = new OffsetExpiry(settings.offsets(), groups, offsets, timers, administration::remove);
     }
 
@@ -124,15 +124,15 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
         if (record.key() instanceof GroupMetadataKey key) {
             classic.replay(key, record.value() instanceof GroupMetadataValue value ? value : null);
         } else {
-            replayDecided(record);
+            replayRecordDriven(record);
         }
     }
 
     /** What changes by replay alone. */
-    private void replayDecided(CoordinatorRecord record) {
-        if (ConsumerProtocol.knows(record.key())) {
+    private void replayRecordDriven(CoordinatorRecord record) {
+        if (ConsumerProtocol.handles(record.key())) {
             consumer.replay(record);
-        } else if (StreamsProtocol.knows(record.key())) {
+        } else if (StreamsProtocol.handles(record.key())) {
             streams.replay(record);
         } else if (!share.replay(record)) {
             offsets.replay(record);
@@ -142,30 +142,30 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     }
 
     @Override
-    public void hold(long producerId, CoordinatorRecord record) {
-        offsets.hold(producerId, record);
+    public void replayTransactional(long producerId, CoordinatorRecord record) {
+        offsets.addPending(producerId, record);
     }
 
     @Override
-    public void ended(long producerId, boolean commit) {
-        offsets.ended(producerId, commit);
+    public void onTransactionEnd(long producerId, boolean commit) {
+        offsets.completeTransaction(producerId, commit);
     }
 
-    private Effects replaying(Effects out) {
-        return new Replaying(out, this::decided);
+    private CoordinatorEffects replaying(CoordinatorEffects out) {
+        return new ReplayingEffects(out, this::onAppended);
     }
 
-    private void decided(CoordinatorRecord record) {
+    private void onAppended(CoordinatorRecord record) {
         if (record.value() instanceof ConsumerGroupMetadataValue) {
             events.accept(GroupEvent.CONSUMER_REBALANCE);
         }
-        replayDecided(record);
+        replayRecordDriven(record);
     }
 
     @Override
-    public void loaded(ClusterImage image, Now now, Effects out) {
+    public void loaded(ClusterImage image, StepTime now, CoordinatorEffects out) {
         memory.activate(image);
-        Effects replaying = replaying(out);
+        CoordinatorEffects replaying = replaying(out);
         for (String groupId : offsets.groupIds()) {
             if (groups.find(groupId) == null) {
                 classic.create(groupId, now);
@@ -184,7 +184,7 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     }
 
     @Override
-    public void onMetadata(ClusterImage image, ImageDelta delta, Now now, Effects out) {
+    public void onMetadata(ClusterImage image, ImageDelta delta, StepTime now, CoordinatorEffects out) {
         consumer.onMetadata(image, delta);
         share.onMetadata(image);
         streams.onMetadata(image);
@@ -197,14 +197,14 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
     }
 
     @Override
-    public void onTime(Now now, Effects out) {
+    public void onTime(StepTime now, CoordinatorEffects out) {
         timers.fire(now, replaying(out));
     }
 
     @Override
     public void joinGroup(
-            RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, Now now, Effects out) {
-        step(to, out, why -> ClassicProtocol.joinRefusal(from, request, why), effects -> {
+            RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, StepTime now, CoordinatorEffects out) {
+        step(to, out, error -> ClassicProtocol.joinErrorResponse(from, request, error), effects -> {
             checkGroupId(request.groupId());
             classic.checkSession(request);
             groups.checkJoin(
@@ -213,22 +213,22 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             switch (group) {
                 case null -> classic.joinGroup(null, from, request, to, now, effects);
                 case ClassicGroup it -> classic.joinGroup(it, from, request, to, now, effects);
-                case ConsumerGroup it when it.isEmpty() -> giveWay(it, from, request, to, now, effects);
+                case ConsumerGroup it when it.isEmpty() -> replaceEmptyGroup(it, from, request, to, now, effects);
                 case ConsumerGroup it -> consumer.joinGroup(it, from, request, to, now, effects);
-                case StreamsGroup it when it.isEmpty() -> giveWay(it, from, request, to, now, effects);
-                default -> throw ofOtherKind(group, ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+                case StreamsGroup it when it.isEmpty() -> replaceEmptyGroup(it, from, request, to, now, effects);
+                default -> throw wrongGroupType(group, ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
             }
         });
     }
 
     /** A group of nobody is whichever protocol's who comes next; its offsets stay. */
-    private void giveWay(
+    private void replaceEmptyGroup(
             Group group,
             RequestOrigin from,
             JoinGroupRequest request,
             ReplyTo<JoinGroupResponse> to,
-            Now now,
-            Effects effects) {
+            StepTime now,
+            CoordinatorEffects effects) {
         group.tombstones().forEach(effects::append);
         ClassicGroup successor = classic.create(group.groupId(), now);
         classic.joinGroup(successor, from, request, to, now, effects);
@@ -236,39 +236,39 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
 
     @Override
     public void syncGroup(
-            RequestOrigin from, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, Now now, Effects out) {
-        step(to, out, ClassicProtocol::syncRefusal, effects -> {
+            RequestOrigin from, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, StepTime now, CoordinatorEffects out) {
+        step(to, out, ClassicProtocol::syncErrorResponse, effects -> {
             if (!request.assignments().isEmpty()) {
                 memory.checkUpdate(request.groupId(), request.size(from.apiVersion()));
             }
-            switch (known(request.groupId())) {
+            switch (requireGroup(request.groupId())) {
                 case ClassicGroup it -> classic.syncGroup(it, from, request, to, now, effects);
                 case ConsumerGroup it -> consumer.syncGroup(it, request, to, now, effects);
-                case Group it -> throw ofOtherKind(it, ErrorCode.UNKNOWN_MEMBER_ID);
+                case Group it -> throw wrongGroupType(it, ErrorCode.UNKNOWN_MEMBER_ID);
             }
         });
     }
 
     @Override
     public void heartbeat(
-            RequestOrigin from, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, Now now, Effects out) {
-        step(to, out, why -> HeartbeatResponse.builder().errorCode(why.code()).build(), effects -> {
-            switch (known(request.groupId())) {
+            RequestOrigin from, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out) {
+        step(to, out, error -> HeartbeatResponse.builder().errorCode(error.code()).build(), effects -> {
+            switch (requireGroup(request.groupId())) {
                 case ClassicGroup it -> classic.heartbeat(it, request, to, now, effects);
                 case ConsumerGroup it -> consumer.heartbeat(it, request, to, now, effects);
-                case Group it -> throw ofOtherKind(it, ErrorCode.UNKNOWN_MEMBER_ID);
+                case Group it -> throw wrongGroupType(it, ErrorCode.UNKNOWN_MEMBER_ID);
             }
         });
     }
 
     @Override
     public void leaveGroup(
-            RequestOrigin from, LeaveGroupRequest request, ReplyTo<LeaveGroupResponse> to, Now now, Effects out) {
-        step(to, out, why -> Leaves.answer(from, request, _ -> why), effects -> {
-            switch (known(request.groupId())) {
+            RequestOrigin from, LeaveGroupRequest request, ReplyTo<LeaveGroupResponse> to, StepTime now, CoordinatorEffects out) {
+        step(to, out, error -> ClassicLeaveHandler.response(from, request, _ -> error), effects -> {
+            switch (requireGroup(request.groupId())) {
                 case ClassicGroup it -> classic.leaveGroup(it, from, request, to, now, effects);
                 case ConsumerGroup it -> consumer.leaveGroup(it, from, request, to, now, effects);
-                case Group it -> throw ofOtherKind(it, ErrorCode.UNKNOWN_MEMBER_ID);
+                case Group it -> throw wrongGroupType(it, ErrorCode.UNKNOWN_MEMBER_ID);
             }
         });
     }
@@ -278,29 +278,29 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             RequestOrigin from,
             ConsumerGroupHeartbeatRequest request,
             ReplyTo<ConsumerGroupHeartbeatResponse> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         consumer.heartbeat(from, request, to, now, replaying(out));
     }
 
     @Override
-    public <R> void share(Step<ShareProtocol, R> step, ReplyTo<R> to, Now now, Effects out) {
+    public <R> void share(CoordinatorStep<ShareProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out) {
         step.run(share, to, now, replaying(out));
     }
 
     @Override
-    public <R> void streams(Step<StreamsProtocol, R> step, ReplyTo<R> to, Now now, Effects out) {
+    public <R> void streams(CoordinatorStep<StreamsProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out) {
         step.run(streams, to, now, replaying(out));
     }
 
     @Override
     public void offsetCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, Now now, Effects out) {
-        step(to, out, why -> OffsetCommits.refusal(request, why), effects -> {
-            Group group = committing(from.apiVersion() >= COMMIT_TELLS_MISSING_GROUP, request, now);
+            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out) {
+        step(to, out, error -> OffsetCommits.errorResponse(request, error), effects -> {
+            Group group = groupForCommit(from.apiVersion() >= COMMIT_GROUP_NOT_FOUND_VERSION, request, now);
             group.checkOffsetCommit(request, from.apiVersion());
             if (group instanceof ClassicGroup it) {
-                classic.heardOf(it, request.memberId(), now);
+                classic.renewSession(it, request.memberId(), now);
             }
             effects.reply(to, commits.commit(request, now, effects));
         });
@@ -308,40 +308,40 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
 
     @Override
     public void transactionalCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, Now now, Effects out) {
+            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out) {
         try {
-            boolean exactErrors = from.apiVersion() >= TXN_COMMIT_HAS_EXACT_ERRORS;
-            Group group = committing(exactErrors, request, now);
+            boolean exactErrors = from.apiVersion() >= TXN_COMMIT_EXACT_ERRORS_VERSION;
+            Group group = groupForCommit(exactErrors, request, now);
             boolean claimsMembership = request.generationIdOrMemberEpoch() >= 0
                     || !request.memberId().isEmpty()
                     || request.groupInstanceId() != null;
             if (claimsMembership || group.type() == GroupType.SHARE) {
-                checkWithin(group, request, exactErrors);
+                checkTransactionalCommit(group, request, exactErrors);
             }
             // Not replayed: whether it counts is known when the transaction ends.
             out.reply(to, commits.commit(request, now, out));
-        } catch (GroupException refused) {
-            out.reply(to, OffsetCommits.refusal(request, refused.error()));
+        } catch (GroupException e) {
+            out.reply(to, OffsetCommits.errorResponse(request, e.error()));
         }
     }
 
     /** In the errors that producers know. */
-    private static void checkWithin(Group group, OffsetCommitRequest request, boolean exactErrors) {
+    private static void checkTransactionalCommit(Group group, OffsetCommitRequest request, boolean exactErrors) {
         try {
-            group.checkOffsetCommit(request, COMMIT_TELLS_EPOCH);
-        } catch (GroupException refused) {
-            if (refused.error() == ErrorCode.STALE_MEMBER_EPOCH && !exactErrors) {
-                throw new GroupException(ErrorCode.ILLEGAL_GENERATION, String.valueOf(refused.getMessage()));
+            group.checkOffsetCommit(request, COMMIT_MEMBER_EPOCH_VERSION);
+        } catch (GroupException e) {
+            if (e.error() == ErrorCode.STALE_MEMBER_EPOCH && !exactErrors) {
+                throw new GroupException(ErrorCode.ILLEGAL_GENERATION, String.valueOf(e.getMessage()));
             }
             // Of the right generation, which is only not assigned yet: it may end what it has begun.
-            if (refused.error() != ErrorCode.REBALANCE_IN_PROGRESS) {
-                throw refused;
+            if (e.error() != ErrorCode.REBALANCE_IN_PROGRESS) {
+                throw e;
             }
         }
     }
 
     /** Who commits without being a member needs no group to be there. */
-    private Group committing(boolean reportsMissingGroup, OffsetCommitRequest request, Now now) {
+    private Group groupForCommit(boolean reportsMissingGroup, OffsetCommitRequest request, StepTime now) {
         Group group = groups.find(request.groupId());
         if (group != null) {
             memory.checkCommit(request.groupId(), false, commits.growthBytes(request, offsets));
@@ -362,9 +362,9 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             OffsetFetchRequest.OffsetFetchRequestGroup request,
             boolean requireStable,
             ReplyTo<OffsetFetchResponse.OffsetFetchResponseGroup> to,
-            Now now,
-            Effects out) {
-        step(to, out, why -> OffsetFetches.refusal(request.groupId(), why), effects -> {
+            StepTime now,
+            CoordinatorEffects out) {
+        step(to, out, error -> OffsetFetches.errorResponse(request.groupId(), error), effects -> {
             Group group = groups.find(request.groupId());
             if (group != null) {
                 group.checkOffsetFetch(request.memberId(), request.memberEpoch());
@@ -375,25 +375,25 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
 
     @Override
     public void offsetDelete(
-            RequestOrigin from, OffsetDeleteRequest request, ReplyTo<OffsetDeleteResponse> to, Now now, Effects out) {
+            RequestOrigin from, OffsetDeleteRequest request, ReplyTo<OffsetDeleteResponse> to, StepTime now, CoordinatorEffects out) {
         step(
                 to,
                 out,
-                why -> OffsetDeleteResponse.builder().errorCode(why.code()).build(),
+                error -> OffsetDeleteResponse.builder().errorCode(error.code()).build(),
                 effects -> {
                     Group group = groups.find(request.groupId());
                     if (group == null) {
-                        throw missing(request.groupId());
+                        throw groupNotFound(request.groupId());
                     }
                     effects.reply(to, deletions.delete(group, request, effects));
                 });
     }
 
-    public GroupCensus census() {
-        return new GroupCensus(
+    public GroupCounts counts() {
+        return new GroupCounts(
                 groups.all().stream()
                         .collect(Collectors.groupingBy(
-                                group -> new GroupCensus.Kind(group.type(), group.stateName()), Collectors.counting())),
+                                group -> new GroupCounts.TypeAndState(group.type(), group.stateName()), Collectors.counting())),
                 offsets.size());
     }
 
@@ -409,8 +409,8 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             RequestOrigin from,
             ListGroupsRequest request,
             ReplyTo<List<ListGroupsResponse.ListedGroup>> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         out.reply(to, administration.list(request));
     }
 
@@ -419,8 +419,8 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             RequestOrigin from,
             String groupId,
             ReplyTo<DescribeGroupsResponse.DescribedGroup> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         out.reply(to, administration.describe(from, groupId));
     }
 
@@ -429,28 +429,28 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
             RequestOrigin from,
             String groupId,
             ReplyTo<ConsumerGroupDescribeResponse.DescribedGroup> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         out.reply(to, consumer.describe(groupId, from.apiVersion()));
     }
 
     @Override
-    public void deleteGroup(RequestOrigin from, String groupId, ReplyTo<ErrorCode> to, Now now, Effects out) {
-        Effects effects = replaying(out);
+    public void deleteGroup(RequestOrigin from, String groupId, ReplyTo<ErrorCode> to, StepTime now, CoordinatorEffects out) {
+        CoordinatorEffects effects = replaying(out);
         effects.reply(to, administration.delete(groupId, effects));
     }
 
-    private <R> void step(ReplyTo<R> to, Effects out, Function<ErrorCode, R> refusal, Consumer<Effects> decision) {
-        Effects effects = replaying(out);
+    private <R> void step(ReplyTo<R> to, CoordinatorEffects out, Function<ErrorCode, R> errorResponse, Consumer<CoordinatorEffects> decision) {
+        CoordinatorEffects effects = replaying(out);
         try {
             decision.accept(effects);
-        } catch (GroupException refused) {
-            effects.reply(to, refusal.apply(refused.error()));
+        } catch (GroupException e) {
+            effects.reply(to, errorResponse.apply(e.error()));
         }
     }
 
     /** The group that a member speaks of. */
-    private Group known(String groupId) {
+    private Group requireGroup(String groupId) {
         checkGroupId(groupId);
         Group group = groups.find(groupId);
         if (group == null) {
@@ -465,14 +465,14 @@ public final class GroupCoordinator implements ReplicatedState, GroupRequests {
         }
     }
 
-    private static GroupException ofOtherKind(Group group, ErrorCode error) {
+    private static GroupException wrongGroupType(Group group, ErrorCode error) {
         return new GroupException(
                 error,
                 "Group %s is of type %s: use another group.id."
-                        .formatted(group.groupId(), group.type().shown()));
+                        .formatted(group.groupId(), group.type().displayName()));
     }
 
-    private static GroupException missing(String groupId) {
+    private static GroupException groupNotFound(String groupId) {
         return new GroupException(ErrorCode.GROUP_ID_NOT_FOUND, "There is no group " + groupId + ".");
     }
 }

@@ -3,10 +3,10 @@ package io.odradek.broker.coordinator.group;
 import io.odradek.broker.coordinator.group.share.ShareProtocol;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ConsumerGroupDescribeResponse;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
@@ -37,37 +37,37 @@ import java.util.List;
  * answer.
  */
 public interface GroupRequests {
-    void joinGroup(RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, Now now, Effects out);
+    void joinGroup(RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, StepTime now, CoordinatorEffects out);
 
-    void syncGroup(RequestOrigin from, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, Now now, Effects out);
+    void syncGroup(RequestOrigin from, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, StepTime now, CoordinatorEffects out);
 
-    void heartbeat(RequestOrigin from, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, Now now, Effects out);
+    void heartbeat(RequestOrigin from, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out);
 
     void leaveGroup(
-            RequestOrigin from, LeaveGroupRequest request, ReplyTo<LeaveGroupResponse> to, Now now, Effects out);
+            RequestOrigin from, LeaveGroupRequest request, ReplyTo<LeaveGroupResponse> to, StepTime now, CoordinatorEffects out);
 
     void consumerGroupHeartbeat(
             RequestOrigin from,
             ConsumerGroupHeartbeatRequest request,
             ReplyTo<ConsumerGroupHeartbeatResponse> to,
-            Now now,
-            Effects out);
+            StepTime now,
+            CoordinatorEffects out);
 
     /** Whatever is asked of share groups. */
-    <R> void share(Step<ShareProtocol, R> step, ReplyTo<R> to, Now now, Effects out);
+    <R> void share(CoordinatorStep<ShareProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out);
 
     /** Whatever is asked of streams groups. */
-    <R> void streams(Step<StreamsProtocol, R> step, ReplyTo<R> to, Now now, Effects out);
+    <R> void streams(CoordinatorStep<StreamsProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out);
 
     void offsetCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, Now now, Effects out);
+            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out);
 
     /**
      * Within a producer's transaction. Who does not claim to be a member may commit, whatever members
      * the group has: producers before KIP-447 do not know.
      */
     void transactionalCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, Now now, Effects out);
+            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out);
 
     /** In versions below 8 the one group is made of the request's own fields. */
     void offsetFetch(
@@ -75,32 +75,32 @@ public interface GroupRequests {
             OffsetFetchRequest.OffsetFetchRequestGroup request,
             boolean requireStable,
             ReplyTo<OffsetFetchResponse.OffsetFetchResponseGroup> to,
-            Now now,
-            Effects out);
+            StepTime now,
+            CoordinatorEffects out);
 
     void offsetDelete(
-            RequestOrigin from, OffsetDeleteRequest request, ReplyTo<OffsetDeleteResponse> to, Now now, Effects out);
+            RequestOrigin from, OffsetDeleteRequest request, ReplyTo<OffsetDeleteResponse> to, StepTime now, CoordinatorEffects out);
 
     void listGroups(
             RequestOrigin from,
             ListGroupsRequest request,
             ReplyTo<List<ListGroupsResponse.ListedGroup>> to,
-            Now now,
-            Effects out);
+            StepTime now,
+            CoordinatorEffects out);
 
     void describeGroup(
             RequestOrigin from,
             String groupId,
             ReplyTo<DescribeGroupsResponse.DescribedGroup> to,
-            Now now,
-            Effects out);
+            StepTime now,
+            CoordinatorEffects out);
 
     void describeConsumerGroup(
             RequestOrigin from,
             String groupId,
             ReplyTo<ConsumerGroupDescribeResponse.DescribedGroup> to,
-            Now now,
-            Effects out);
+            StepTime now,
+            CoordinatorEffects out);
 
-    void deleteGroup(RequestOrigin from, String groupId, ReplyTo<ErrorCode> to, Now now, Effects out);
+    void deleteGroup(RequestOrigin from, String groupId, ReplyTo<ErrorCode> to, StepTime now, CoordinatorEffects out);
 }

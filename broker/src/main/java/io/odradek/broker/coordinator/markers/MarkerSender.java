@@ -1,14 +1,14 @@
 package io.odradek.broker.coordinator.markers;
 
-import io.odradek.broker.coordinator.runtime.Access;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Step;
-import io.odradek.broker.coordinator.txn.MarkerOrder;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.txn.PendingMarkers;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.net.PeerCalls;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.net.InterBrokerRequestSender;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
@@ -36,17 +36,17 @@ import org.jspecify.annotations.Nullable;
  * when another broker coordinates: that one does the same. Thread-safe; each order stays on the shard
  * of its coordinator.
  */
-public final class MarkerSender implements ReplyTo<MarkerOrder> {
+public final class MarkerSender implements ReplyTo<PendingMarkers> {
     private static final short VERSION = 2;
-    private static final long PAUSE_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long PAUSE_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long BACKOFF_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long BACKOFF_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final ReplicaService replicas;
+    private final ReplicaManager replicas;
     private final MetadataView metadata;
     private final int nodeId;
     private volatile @Nullable Coordinators<TransactionCoordinator> coordinators;
 
-    public MarkerSender(ReplicaService replicas, MetadataView metadata, int nodeId) {
+    public MarkerSender(ReplicaManager replicas, MetadataView metadata, int nodeId) {
         this.replicas = replicas;
         this.metadata = metadata;
         this.nodeId = nodeId;
@@ -58,7 +58,7 @@ public final class MarkerSender implements ReplyTo<MarkerOrder> {
     }
 
     @Override
-    public void send(MarkerOrder order) {
+    public void send(PendingMarkers order) {
         Optional<TopicImage> topic = metadata.current().topic(CoordinatorTopics.TRANSACTIONS);
         if (topic.isEmpty()) {
             return;
@@ -67,54 +67,54 @@ public final class MarkerSender implements ReplyTo<MarkerOrder> {
                 order.transactionalId(), topic.get().partitions().size());
         int owner = replicas.shards().indexOf(topic.get().id(), partition);
         Shard shard = replicas.shards().shard(owner);
-        Errand errand = new Errand(order, shard, replicas.replicas(owner).calls());
+        MarkerTask task = new MarkerTask(order, shard, replicas.replicas(owner).calls());
         List<Target> all = new ArrayList<>();
         order.partitions().forEach((name, ids) -> ids.forEach(id -> all.add(new Target(name, id))));
         if (shard.inShard()) {
-            errand.attempt(all, PAUSE_MIN_NANOS);
+            task.attempt(all, BACKOFF_MIN_NANOS);
         } else {
-            shard.execute(() -> errand.attempt(all, PAUSE_MIN_NANOS));
+            shard.execute(() -> task.attempt(all, BACKOFF_MIN_NANOS));
         }
     }
 
     /** The coordinator left before it was committed: whoever loads the log next orders it again. */
     @Override
-    public void fail(ErrorCode why) {}
+    public void fail(ErrorCode error) {}
 
     @Override
-    public boolean isPatient() {
+    public boolean neverTimesOut() {
         return true;
     }
 
     private record Target(String topic, int partition) {}
 
     /** One transaction's markers. Confined to its shard. */
-    private final class Errand {
-        private final MarkerOrder order;
+    private final class MarkerTask {
+        private final PendingMarkers order;
         private final Shard shard;
-        private final PeerCalls calls;
+        private final InterBrokerRequestSender calls;
 
-        Errand(MarkerOrder order, Shard shard, PeerCalls calls) {
+        MarkerTask(PendingMarkers order, Shard shard, InterBrokerRequestSender calls) {
             this.order = order;
             this.shard = shard;
             this.calls = calls;
         }
 
-        void attempt(List<Target> targets, long pauseNanos) {
+        void attempt(List<Target> targets, long backoffNanos) {
             ClusterImage image = metadata.current();
             @Nullable
-            PartitionImage home = CoordinatorTopics.home(image, CoordinatorTopics.TRANSACTIONS, order.transactionalId())
+            PartitionImage coordinatorPartition = CoordinatorTopics.partitionFor(image, CoordinatorTopics.TRANSACTIONS, order.transactionalId())
                     .orElse(null);
-            if (home == null || home.leader() != nodeId) {
+            if (coordinatorPartition == null || coordinatorPartition.leader() != nodeId) {
                 return;
             }
             Map<Integer, List<Target>> byLeader = new TreeMap<>();
-            List<Target> gone = new ArrayList<>(0);
+            List<Target> deleted = new ArrayList<>(0);
             List<Target> leaderless = new ArrayList<>(0);
             for (Target target : targets) {
                 @Nullable PartitionImage partition = find(image, target);
                 if (partition == null) {
-                    gone.add(target);
+                    deleted.add(target);
                 } else if (partition.leader() < 0) {
                     leaderless.add(target);
                 } else {
@@ -122,13 +122,13 @@ public final class MarkerSender implements ReplyTo<MarkerOrder> {
                             .add(target);
                 }
             }
-            done(gone);
-            later(leaderless, pauseNanos);
-            byLeader.forEach((leader, theirs) -> calls.call(
+            done(deleted);
+            retryLater(leaderless, backoffNanos);
+            byLeader.forEach((leader, leaderTargets) -> calls.call(
                     leader,
-                    request(image, theirs, home.leaderEpoch()),
+                    request(image, leaderTargets, coordinatorPartition.leaderEpoch()),
                     VERSION,
-                    response -> answered(theirs, response, pauseNanos)));
+                    response -> onResponse(leaderTargets, response, backoffNanos)));
         }
 
         private static @Nullable PartitionImage find(ClusterImage image, Target target) {
@@ -163,15 +163,15 @@ public final class MarkerSender implements ReplyTo<MarkerOrder> {
             return partition == null ? -1 : partition.leaderEpoch();
         }
 
-        private void answered(List<Target> asked, @Nullable Response response, long pauseNanos) {
-            if (!(response instanceof WriteTxnMarkersResponse answer)) {
-                later(asked, pauseNanos);
+        private void onResponse(List<Target> requested, @Nullable Response response, long backoffNanos) {
+            if (!(response instanceof WriteTxnMarkersResponse markersResponse)) {
+                retryLater(requested, backoffNanos);
                 return;
             }
-            List<Target> marked = new ArrayList<>(asked.size());
-            List<Target> again = new ArrayList<>(0);
+            List<Target> marked = new ArrayList<>(requested.size());
+            List<Target> retry = new ArrayList<>(0);
             for (WritableTxnMarkerTopicResult topic :
-                    answer.markers().getFirst().topics()) {
+                    markersResponse.markers().getFirst().topics()) {
                 for (WritableTxnMarkerPartitionResult partition : topic.partitions()) {
                     Target target = new Target(topic.name(), partition.partitionIndex());
                     switch (ErrorCode.forCode(partition.errorCode())) {
@@ -179,18 +179,18 @@ public final class MarkerSender implements ReplyTo<MarkerOrder> {
                         case NONE, INVALID_PRODUCER_EPOCH -> marked.add(target);
                         // Somebody newer coordinates, and does the same.
                         case TRANSACTION_COORDINATOR_FENCED -> {}
-                        default -> again.add(target);
+                        default -> retry.add(target);
                     }
                 }
             }
             done(marked);
-            later(again, pauseNanos);
+            retryLater(retry, backoffNanos);
         }
 
-        private void later(List<Target> targets, long pauseNanos) {
+        private void retryLater(List<Target> targets, long backoffNanos) {
             if (!targets.isEmpty()) {
                 Shard.Timer _ =
-                        shard.schedule(() -> attempt(targets, Math.min(2 * pauseNanos, PAUSE_MAX_NANOS)), pauseNanos);
+                        shard.schedule(() -> attempt(targets, Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS)), backoffNanos);
             }
         }
 
@@ -199,14 +199,14 @@ public final class MarkerSender implements ReplyTo<MarkerOrder> {
             if (targets.isEmpty() || all == null) {
                 return;
             }
-            Step<TransactionCoordinator, Boolean> step = (coordinator, to, now, out) -> {
-                targets.forEach(target -> coordinator.marked(order, target.topic, List.of(target.partition), now, out));
+            CoordinatorStep<TransactionCoordinator, Boolean> step = (coordinator, to, now, out) -> {
+                targets.forEach(target -> coordinator.onMarkersWritten(order, target.topic, List.of(target.partition), now, out));
                 out.reply(to, true);
             };
-            all.ask(order.transactionalId(), Access.WRITE, step, ReplyTo.of(_ -> {}, why -> {
+            all.submit(order.transactionalId(), CoordinatorAccess.WRITE, step, ReplyTo.of(_ -> {}, error -> {
                 // One that is loaded, here or elsewhere, orders what is left anew.
-                if (why == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
-                    Shard.Timer _ = shard.schedule(() -> done(targets), PAUSE_MAX_NANOS);
+                if (error == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
+                    Shard.Timer _ = shard.schedule(() -> done(targets), BACKOFF_MAX_NANOS);
                 }
             }));
         }

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param topic where it keeps its state, such as {@code __consumer_offsets}
  * @param machines makes an empty state machine; called on any shard
  * @param reader of the topic's records; used on any thread
- * @param standsBy whether followers replay the log, too: a failover is then quicker, for the memory of their machines
+ * @param hasStandbys whether followers replay the log, too: a failover is then quicker, for the memory of their machines
  */
-public record CoordinatorKind<S extends ReplicatedState>(
-        String topic, Supplier<S> machines, RecordReader reader, boolean standsBy) {
+public record CoordinatorKind<S extends CoordinatorStateMachine>(
+        String topic, Supplier<S> machines, RecordReader reader, boolean hasStandbys) {
 
     /** From bytes to a record; empty for a type that is not known. */
     @FunctionalInterface

@@ -18,25 +18,25 @@ public interface Coordinators<S> {
      *
      * @param to answered on any shard
      */
-    <R> void ask(String id, Access access, Step<? super S, R> step, ReplyTo<R> to);
+    <R> void submit(String id, CoordinatorAccess access, CoordinatorStep<? super S, R> step, ReplyTo<R> to);
 
     /**
-     * Like {@link #ask}, for what is decided within a producer's transaction: the step's records
+     * Like {@link #submit}, for what is decided within a producer's transaction: the step's records
      * count once that is committed. Fails {@code to} also with what keeps the producer from writing.
      */
-    <R> void askWithin(TransactionalWriter writer, String id, Step<? super S, R> step, ReplyTo<R> to);
+    <R> void submitTransactional(TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to);
 
     /**
      * Asks every coordinator that is here.
      *
      * @param done told on any shard
      */
-    <R> void askAll(Access access, Step<? super S, R> step, Consumer<Gathered<R>> done);
+    <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done);
 
     /**
      * What all coordinators of this broker answered.
      *
      * @param error of one that could not answer, {@code NONE} if all could
      */
-    record Gathered<R>(List<R> answers, ErrorCode error) {}
+    record CombinedResult<R>(List<R> responses, ErrorCode error) {}
 }

@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.runtime;
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.PartitionShards;
-import io.odradek.broker.replica.ReplicaService;
+import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The coordinators of one kind in this broker: each lives on the shard that owns its partition, so
  * that it appends without a hop. Thread-safe: it only knows which shard has which partition.
  */
-public final class HostedCoordinators<S extends ReplicatedState> implements Coordinators<S>, MetadataListener {
+public final class HostedCoordinators<S extends CoordinatorStateMachine> implements Coordinators<S>, MetadataListener {
     private final CoordinatorKind<S> kind;
     private final PartitionShards shards;
     private final MetadataView metadata;
@@ -38,8 +38,8 @@ public final class HostedCoordinators<S extends ReplicatedState> implements Coor
     /** To be made before the first metadata arrives. */
     public HostedCoordinators(
             CoordinatorKind<S> kind,
-            RuntimeSettings settings,
-            ReplicaService replicas,
+            CoordinatorRuntimeSettings settings,
+            ReplicaManager replicas,
             MetadataView metadata,
             Executor io) {
         this.kind = kind;
@@ -49,18 +49,18 @@ public final class HostedCoordinators<S extends ReplicatedState> implements Coor
             ShardCoordinators<S> part =
                     new ShardCoordinators<>(shards.shard(i), io, kind, settings, replicas.replicas(i)::access);
             parts.add(part);
-            replicas.replicas(i).tellLeaderships(kind.topic(), part);
+            replicas.replicas(i).addLeadershipListener(kind.topic(), part);
         }
     }
 
     @Override
-    public <R> void ask(String id, Access access, Step<? super S, R> step, ReplyTo<R> to) {
-        find(id, to, (part, key) -> part.ask(key, access, step, to));
+    public <R> void submit(String id, CoordinatorAccess access, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        find(id, to, (part, key) -> part.submit(key, access, step, to));
     }
 
     @Override
-    public <R> void askWithin(TransactionalWriter writer, String id, Step<? super S, R> step, ReplyTo<R> to) {
-        find(id, to, (part, key) -> part.askWithin(writer, key, step, to));
+    public <R> void submitTransactional(TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        find(id, to, (part, key) -> part.submitTransactional(writer, key, step, to));
     }
 
     private void find(String id, ReplyTo<?> to, BiConsumer<ShardCoordinators<S>, PartitionKey> then) {
@@ -77,29 +77,29 @@ public final class HostedCoordinators<S extends ReplicatedState> implements Coor
     }
 
     @Override
-    public <R> void askAll(Access access, Step<? super S, R> step, Consumer<Gathered<R>> done) {
-        Queue<R> answers = new ConcurrentLinkedQueue<>();
+    public <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done) {
+        Queue<R> responses = new ConcurrentLinkedQueue<>();
         Queue<ErrorCode> errors = new ConcurrentLinkedQueue<>();
-        AtomicInteger left = new AtomicInteger(parts.size());
+        AtomicInteger remaining = new AtomicInteger(parts.size());
         for (int i = 0; i < parts.size(); i++) {
             ShardCoordinators<S> part = parts.get(i);
-            Consumer<Gathered<R>> one = gathered -> {
-                answers.addAll(gathered.answers());
-                if (gathered.error() != ErrorCode.NONE) {
-                    errors.add(gathered.error());
+            Consumer<CombinedResult<R>> one = result -> {
+                responses.addAll(result.responses());
+                if (result.error() != ErrorCode.NONE) {
+                    errors.add(result.error());
                 }
-                if (left.decrementAndGet() == 0) {
+                if (remaining.decrementAndGet() == 0) {
                     @Nullable ErrorCode error = errors.peek();
-                    done.accept(new Gathered<>(List.copyOf(answers), error == null ? ErrorCode.NONE : error));
+                    done.accept(new CombinedResult<>(List.copyOf(responses), error == null ? ErrorCode.NONE : error));
                 }
             };
-            run(i, () -> part.askAll(access, step, one));
+            run(i, () -> part.submitToAll(access, step, one));
         }
     }
 
-    /** Of each shard. Unlike a question it waits for no commit; {@code look} must change nothing. */
-    public <R> List<CompletableFuture<List<Glimpse<R>>>> glimpse(Function<? super S, R> look) {
-        return parts.stream().map(part -> part.glimpse(look)).toList();
+    /** Of each shard. Unlike a question it waits for no commit; {@code reader} must change nothing. */
+    public <R> List<CompletableFuture<List<CoordinatorStatus<R>>>> status(Function<? super S, R> reader) {
+        return parts.stream().map(part -> part.status(reader)).toList();
     }
 
     private void run(int index, Runnable task) {
@@ -113,7 +113,7 @@ public final class HostedCoordinators<S extends ReplicatedState> implements Coor
 
     @Override
     public void onMetadata(ClusterImage image, ImageDelta delta) {
-        if (!ConcerningChanges.in(delta)) {
+        if (!CoordinatorMetadataFilter.isRelevant(delta)) {
             return;
         }
         for (int i = 0; i < parts.size(); i++) {

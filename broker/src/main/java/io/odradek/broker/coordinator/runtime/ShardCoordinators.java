@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.runtime;
 
 import io.odradek.broker.replica.partition.LeadershipListener;
-import io.odradek.broker.replica.partition.LedPartition;
+import io.odradek.broker.replica.partition.LeaderPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -20,13 +20,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinators of one kind on one shard. Confined to it. */
-final class ShardCoordinators<S extends ReplicatedState> implements LeadershipListener {
+final class ShardCoordinators<S extends CoordinatorStateMachine> implements LeadershipListener {
     private final Shard shard;
     private final Executor io;
     private final CoordinatorKind<S> kind;
-    private final RuntimeSettings settings;
-    private final Map<PartitionKey, Instance<S>> instances = new HashMap<>();
-    private final Standbys<S> standbys;
+    private final CoordinatorRuntimeSettings settings;
+    private final Map<PartitionKey, CoordinatorPartition<S>> coordinators = new HashMap<>();
+    private final StandbyCoordinators<S> standbys;
     private ClusterImage image = ClusterImage.EMPTY;
 
     /** @param replicas those of this shard; null for one that is not here */
@@ -34,137 +34,137 @@ final class ShardCoordinators<S extends ReplicatedState> implements LeadershipLi
             Shard shard,
             Executor io,
             CoordinatorKind<S> kind,
-            RuntimeSettings settings,
+            CoordinatorRuntimeSettings settings,
             Function<PartitionKey, @Nullable PartitionAccess> replicas) {
         this.shard = shard;
         this.io = io;
         this.kind = kind;
         this.settings = settings;
-        this.standbys = new Standbys<>(
-                shard, kind.topic(), replicas, start -> new Loading<>(shard, io, kind, settings.loadBytes(), start));
+        this.standbys = new StandbyCoordinators<>(
+                shard, kind.topic(), replicas, start -> new CoordinatorLoader<>(shard, io, kind, settings.loadBytes(), start));
     }
 
     @Override
-    public void begins(LedPartition partition) {
-        Instance<S> fresh = new Instance<>(shard, io, partition, kind, settings, () -> image);
-        instances.put(partition.key(), fresh);
-        standbys.takeOver(partition).ifPresentOrElse(fresh::finish, fresh::load);
+    public void onBecomeLeader(LeaderPartition partition) {
+        CoordinatorPartition<S> created = new CoordinatorPartition<>(shard, io, partition, kind, settings, () -> image);
+        coordinators.put(partition.key(), created);
+        standbys.takeOver(partition).ifPresentOrElse(created::resumeLoad, created::load);
     }
 
     @Override
-    public void committed(LedPartition partition) {
-        @Nullable Instance<S> instance = instances.get(partition.key());
-        if (instance != null) {
-            instance.committed();
+    public void onHighWatermark(LeaderPartition partition) {
+        @Nullable CoordinatorPartition<S> coordinator = coordinators.get(partition.key());
+        if (coordinator != null) {
+            coordinator.committed();
         }
     }
 
     @Override
-    public void marking(LedPartition partition) {
-        @Nullable Instance<S> instance = instances.get(partition.key());
-        if (instance != null) {
-            instance.marking();
+    public void beforeMarker(LeaderPartition partition) {
+        @Nullable CoordinatorPartition<S> coordinator = coordinators.get(partition.key());
+        if (coordinator != null) {
+            coordinator.beforeMarker();
         }
     }
 
     @Override
-    public void marked(LedPartition partition, long producerId, boolean commit) {
-        @Nullable Instance<S> instance = instances.get(partition.key());
-        if (instance != null) {
-            instance.marked(producerId, commit);
+    public void afterMarker(LeaderPartition partition, long producerId, boolean commit) {
+        @Nullable CoordinatorPartition<S> coordinator = coordinators.get(partition.key());
+        if (coordinator != null) {
+            coordinator.afterMarker(producerId, commit);
         }
     }
 
     @Override
-    public void ends(LedPartition partition) {
-        @Nullable Instance<S> instance = instances.remove(partition.key());
-        if (instance != null) {
-            instance.end();
+    public void onResign(LeaderPartition partition) {
+        @Nullable CoordinatorPartition<S> coordinator = coordinators.remove(partition.key());
+        if (coordinator != null) {
+            coordinator.end();
         }
     }
 
     void metadata(ClusterImage newer, ImageDelta delta) {
         image = newer;
-        if (kind.standsBy()) {
+        if (kind.hasStandbys()) {
             standbys.metadata(newer);
         }
-        for (Instance<S> instance : List.copyOf(instances.values())) {
-            instance.metadata(newer, delta);
+        for (CoordinatorPartition<S> coordinator : List.copyOf(coordinators.values())) {
+            coordinator.metadata(newer, delta);
         }
     }
 
-    <R> void ask(PartitionKey key, Access access, Step<? super S, R> step, ReplyTo<R> to) {
-        @Nullable Instance<S> instance = instances.get(key);
-        if (instance == null) {
+    <R> void submit(PartitionKey key, CoordinatorAccess access, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        @Nullable CoordinatorPartition<S> coordinator = coordinators.get(key);
+        if (coordinator == null) {
             to.fail(ErrorCode.NOT_COORDINATOR);
         } else {
-            instance.ask(access, step, to);
+            coordinator.submit(access, step, to);
         }
     }
 
-    <R> void askWithin(TransactionalWriter writer, PartitionKey key, Step<? super S, R> step, ReplyTo<R> to) {
-        @Nullable Instance<S> instance = instances.get(key);
-        if (instance == null) {
+    <R> void submitTransactional(TransactionalWriter writer, PartitionKey key, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        @Nullable CoordinatorPartition<S> coordinator = coordinators.get(key);
+        if (coordinator == null) {
             to.fail(ErrorCode.NOT_COORDINATOR);
         } else {
-            instance.askWithin(writer, step, to);
+            coordinator.submitTransactional(writer, step, to);
         }
     }
 
-    <R> void askAll(Access access, Step<? super S, R> step, Consumer<Coordinators.Gathered<R>> done) {
-        List<Instance<S>> all = List.copyOf(instances.values());
-        Gathering<R> gathering = new Gathering<>(all.size(), done);
-        for (Instance<S> instance : all) {
-            instance.ask(access, step, gathering.next());
+    <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<Coordinators.CombinedResult<R>> done) {
+        List<CoordinatorPartition<S>> all = List.copyOf(coordinators.values());
+        ResponseCollector<R> collector = new ResponseCollector<>(all.size(), done);
+        for (CoordinatorPartition<S> coordinator : all) {
+            coordinator.submit(access, step, collector.next());
         }
     }
 
     /** From any thread. */
-    <R> CompletableFuture<List<Glimpse<R>>> glimpse(Function<? super S, R> look) {
+    <R> CompletableFuture<List<CoordinatorStatus<R>>> status(Function<? super S, R> reader) {
         return CompletableFuture.supplyAsync(
-                () -> instances.values().stream()
-                        .map(instance -> instance.glimpse(look))
+                () -> coordinators.values().stream()
+                        .map(instance -> instance.status(reader))
                         .toList(),
                 shard::execute);
     }
 
     /** Answers of several coordinators on one shard. */
-    private static final class Gathering<R> {
-        private final List<R> answers = new ArrayList<>();
-        private final Consumer<Coordinators.Gathered<R>> done;
+    private static final class ResponseCollector<R> {
+        private final List<R> responses = new ArrayList<>();
+        private final Consumer<Coordinators.CombinedResult<R>> done;
         private ErrorCode error = ErrorCode.NONE;
-        private int left;
+        private int remaining;
 
-        Gathering(int parts, Consumer<Coordinators.Gathered<R>> done) {
-            this.left = parts;
+        ResponseCollector(int parts, Consumer<Coordinators.CombinedResult<R>> done) {
+            this.remaining = parts;
             this.done = done;
             if (parts == 0) {
-                done.accept(new Coordinators.Gathered<>(answers, error));
+                done.accept(new Coordinators.CombinedResult<>(responses, error));
             }
         }
 
         ReplyTo<R> next() {
             return new ReplyTo<>() {
                 @Override
-                public void send(R answer) {
-                    answers.add(answer);
-                    oneLess();
+                public void send(R response) {
+                    responses.add(response);
+                    countDown();
                 }
 
                 @Override
-                public void fail(ErrorCode why) {
+                public void fail(ErrorCode failure) {
                     // One that has just left is asked elsewhere.
-                    if (why != ErrorCode.NOT_COORDINATOR) {
-                        error = why;
+                    if (failure != ErrorCode.NOT_COORDINATOR) {
+                        error = failure;
                     }
-                    oneLess();
+                    countDown();
                 }
             };
         }
 
-        private void oneLess() {
-            if (--left == 0) {
-                done.accept(new Coordinators.Gathered<>(answers, error));
+        private void countDown() {
+            if (--remaining == 0) {
+                done.accept(new Coordinators.CombinedResult<>(responses, error));
             }
         }
     }

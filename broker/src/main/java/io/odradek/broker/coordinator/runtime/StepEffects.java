@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What one step decided. Nothing leaves before the step is over. */
-final class StepEffects implements Effects {
+final class StepEffects implements CoordinatorEffects {
     /** An answer with its addressee. */
-    record Answer<R>(ReplyTo<R> to, R answer) {
+    record PendingReply<R>(ReplyTo<R> to, R response) {
         void send() {
-            to.send(answer);
+            to.send(response);
         }
     }
 
     private final List<CoordinatorRecord> records = new ArrayList<>();
-    private final List<Answer<?>> answers = new ArrayList<>(1);
+    private final List<PendingReply<?>> responses = new ArrayList<>(1);
 
     @Override
     public void append(CoordinatorRecord record) {
@@ -22,15 +22,15 @@ final class StepEffects implements Effects {
     }
 
     @Override
-    public <R> void reply(ReplyTo<R> to, R answer) {
-        answers.add(new Answer<>(to, answer));
+    public <R> void reply(ReplyTo<R> to, R response) {
+        responses.add(new PendingReply<>(to, response));
     }
 
     List<CoordinatorRecord> records() {
         return records;
     }
 
-    List<Answer<?>> answers() {
-        return answers;
+    List<PendingReply<?>> responses() {
+        return responses;
     }
 }

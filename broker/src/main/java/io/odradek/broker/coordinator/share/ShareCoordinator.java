@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.share;
 
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
-import io.odradek.broker.coordinator.runtime.ReplicatedState;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
 import io.odradek.broker.limit.CoordinatorBudget;
-import io.odradek.broker.limit.Demand;
+import io.odradek.broker.limit.AllocationKind;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A share partition comes into being when its leader first reads it. Changes are appended as updates; when these
  * outweigh the state, all of it is written as snapshots and the log begins there.
  */
-public final class ShareCoordinator implements ReplicatedState {
+public final class ShareCoordinator implements CoordinatorStateMachine {
     /** In place of a leader epoch: who reads like this fences nobody, and begins nothing. */
-    public static final int ONLOOKER = -1;
+    public static final int READ_ONLY_EPOCH = -1;
 
     /** Of who knows nothing of a state yet. */
-    public static final long NO_MARK = -1;
+    public static final long NO_VERSION = -1;
 
     /** In place of a state epoch: {@link #initialize} is fenced by any existing state, so it can safely be repeated. */
     public static final int IF_ABSENT = 0;
@@ -46,7 +46,7 @@ public final class ShareCoordinator implements ReplicatedState {
     /** More spans than this come from delayed records, which {@code group.share.max.delayed.records} limits. */
     private static final int CHARGED_SPANS_MAX = 4_000;
 
-    private final Map<ShareKey, KeptState> states = new LinkedHashMap<>();
+    private final Map<SharePartitionKey, StoredShareState> states = new LinkedHashMap<>();
     private final CoordinatorBudget.Account memory;
     private ClusterImage image = ClusterImage.EMPTY;
     private int highestStateEpoch;
@@ -54,7 +54,7 @@ public final class ShareCoordinator implements ReplicatedState {
     /** Records and their batches in the log, and how many of them it began with. */
     private long logWeight;
 
-    private long restatedWeight;
+    private long snapshotWeight;
 
     /** Without a heap budget. */
     public ShareCoordinator() {
@@ -69,10 +69,10 @@ public final class ShareCoordinator implements ReplicatedState {
     public void replay(CoordinatorRecord record) {
         logWeight++;
         if (record.key() instanceof ShareSnapshotKey(String group, UUID topic, int partition)) {
-            ShareKey key = new ShareKey(group, topic, partition);
+            SharePartitionKey key = new SharePartitionKey(group, topic, partition);
             long before = heapBytes(group, states.get(key));
             if (record.value() instanceof ShareSnapshotValue snapshot) {
-                states.put(key, new KeptState(snapshot, states.get(key)));
+                states.put(key, new StoredShareState(snapshot, states.get(key)));
                 highestStateEpoch = Math.max(highestStateEpoch, snapshot.stateEpoch());
                 logWeight += snapshot.stateBatches().size();
             } else {
@@ -82,22 +82,22 @@ public final class ShareCoordinator implements ReplicatedState {
         } else if (record.key() instanceof ShareUpdateKey(String group, UUID topic, int partition)
                 && record.value() instanceof ShareUpdateValue update) {
             // Without its snapshot it is from before the log's start; a later snapshot says all.
-            @Nullable KeptState kept = states.get(new ShareKey(group, topic, partition));
-            if (kept != null) {
-                long before = heapBytes(group, kept);
-                kept.replay(update);
-                memory.charge(heapBytes(group, kept) - before);
+            @Nullable StoredShareState stored = states.get(new SharePartitionKey(group, topic, partition));
+            if (stored != null) {
+                long before = heapBytes(group, stored);
+                stored.replay(update);
+                memory.charge(heapBytes(group, stored) - before);
             }
             logWeight += update.stateBatches().size();
         }
     }
 
     @Override
-    public void loaded(ClusterImage current, Now now, Effects out) {
+    public void loaded(ClusterImage current, StepTime now, CoordinatorEffects out) {
         image = current;
         memory.activate(current);
-        restatedWeight =
-                states.values().stream().mapToLong(kept -> 1 + kept.spans()).sum();
+        snapshotWeight =
+                states.values().stream().mapToLong(stored -> 1 + stored.spans()).sum();
         dropDeletedTopics(out);
     }
 
@@ -107,17 +107,17 @@ public final class ShareCoordinator implements ReplicatedState {
     }
 
     @Override
-    public void onMetadata(ClusterImage newer, ImageDelta delta, Now now, Effects out) {
+    public void onMetadata(ClusterImage newer, ImageDelta delta, StepTime now, CoordinatorEffects out) {
         image = newer;
         if (delta.topics().values().stream().anyMatch(topic -> topic.kind() == ImageDelta.Kind.REMOVED)) {
             dropDeletedTopics(out);
         }
     }
 
-    private void dropDeletedTopics(Effects out) {
-        for (ShareKey key : List.copyOf(states.keySet())) {
+    private void dropDeletedTopics(CoordinatorEffects out) {
+        for (SharePartitionKey key : List.copyOf(states.keySet())) {
             if (image.topic(key.topicId()).isEmpty()) {
-                decide(CoordinatorRecord.tombstone(snapshotKey(key)), out);
+                replayAndAppend(CoordinatorRecord.tombstone(snapshotKey(key)), out);
             }
         }
     }
@@ -128,77 +128,77 @@ public final class ShareCoordinator implements ReplicatedState {
     }
 
     @Override
-    public void onTime(Now now, Effects out) {}
+    public void onTime(StepTime now, CoordinatorEffects out) {}
 
     @Override
-    public boolean wantsToRestate() {
-        return logWeight > 2 * restatedWeight + LOG_WEIGHT_MIN;
+    public boolean needsSnapshot() {
+        return logWeight > 2 * snapshotWeight + LOG_WEIGHT_MIN;
     }
 
     @Override
-    public void restate(Now now, Effects out) {
+    public void writeSnapshot(StepTime now, CoordinatorEffects out) {
         logWeight = 0;
-        for (Map.Entry<ShareKey, KeptState> one : List.copyOf(states.entrySet())) {
-            decide(
+        for (Map.Entry<SharePartitionKey, StoredShareState> one : List.copyOf(states.entrySet())) {
+            replayAndAppend(
                     CoordinatorRecord.of(
                             snapshotKey(one.getKey()), one.getValue().nextSnapshot(now.wallMs()), 0),
                     out);
         }
-        restatedWeight = logWeight;
+        snapshotWeight = logWeight;
     }
 
     /**
      * What a request about one share partition has come to.
      *
-     * @param mark how far the state has come, for a later {@link #read}
+     * @param version how far the state has come, for a later {@link #read}
      */
-    public record Outcome(ErrorCode error, ShareState state, long mark) {
-        public static Outcome refused(ErrorCode error) {
-            return new Outcome(error, ShareState.NONE, NO_MARK);
+    public record Outcome(ErrorCode error, ShareState state, long version) {
+        public static Outcome failed(ErrorCode error) {
+            return new Outcome(error, ShareState.NONE, NO_VERSION);
         }
     }
 
-    private static final Outcome FINE = new Outcome(ErrorCode.NONE, ShareState.NONE, NO_MARK);
+    private static final Outcome OK = new Outcome(ErrorCode.NONE, ShareState.NONE, NO_VERSION);
 
     /**
      * For a leader that begins to deliver: those before it can write no more.
      *
-     * @param known the mark of an earlier outcome: records that have not changed since may be left out
+     * @param knownVersion the mark of an earlier outcome: records that have not changed since may be left out
      */
-    public Outcome read(ShareKey key, int leaderEpoch, long known, Now now, Effects out) {
-        if (leaderEpoch == ONLOOKER) {
-            return since(key, known);
+    public Outcome read(SharePartitionKey key, int leaderEpoch, long knownVersion, StepTime now, CoordinatorEffects out) {
+        if (leaderEpoch == READ_ONLY_EPOCH) {
+            return since(key, knownVersion);
         }
         if (!exists(key)) {
-            return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            return Outcome.failed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         if (!states.containsKey(key)) {
             if (!admitNew(key)) {
-                return Outcome.refused(ErrorCode.POLICY_VIOLATION);
+                return Outcome.failed(ErrorCode.POLICY_VIOLATION);
             }
-            begin(key, new ShareState(highestStateEpoch + 1, leaderEpoch, ShareState.UNBEGUN, List.of()), now, out);
+            createState(key, new ShareState(highestStateEpoch + 1, leaderEpoch, ShareState.UNINITIALIZED, List.of()), now, out);
         }
         int stateEpoch = Objects.requireNonNull(states.get(key)).stateEpoch();
-        Outcome fenced = write(key, new ShareState(stateEpoch, leaderEpoch, ShareState.UNBEGUN, List.of()), out);
-        return fenced.error() == ErrorCode.NONE ? since(key, known) : fenced;
+        Outcome fenced = write(key, new ShareState(stateEpoch, leaderEpoch, ShareState.UNINITIALIZED, List.of()), out);
+        return fenced.error() == ErrorCode.NONE ? since(key, knownVersion) : fenced;
     }
 
-    public Outcome write(ShareKey key, ShareState change, Effects out) {
-        @Nullable KeptState kept = states.get(key);
-        if (kept == null && !exists(key)) {
-            return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    public Outcome write(SharePartitionKey key, ShareState change, CoordinatorEffects out) {
+        @Nullable StoredShareState stored = states.get(key);
+        if (stored == null && !exists(key)) {
+            return Outcome.failed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        if (kept == null || change.stateEpoch() != kept.stateEpoch()) {
-            return Outcome.refused(ErrorCode.FENCED_STATE_EPOCH);
+        if (stored == null || change.stateEpoch() != stored.stateEpoch()) {
+            return Outcome.failed(ErrorCode.FENCED_STATE_EPOCH);
         }
-        if (change.leaderEpoch() != -1 && change.leaderEpoch() < kept.leaderEpoch()) {
-            return Outcome.refused(ErrorCode.FENCED_LEADER_EPOCH);
+        if (change.leaderEpoch() != -1 && change.leaderEpoch() < stored.leaderEpoch()) {
+            return Outcome.failed(ErrorCode.FENCED_LEADER_EPOCH);
         }
-        if (kept.isChangedBy(change)) {
+        if (stored.isChangedBy(change)) {
             ShareUpdateKey of = new ShareUpdateKey(key.groupId(), key.topicId(), key.partition());
-            decide(CoordinatorRecord.of(of, kept.update(change), 0), out);
+            replayAndAppend(CoordinatorRecord.of(of, stored.update(change), 0), out);
         }
-        return FINE;
+        return OK;
     }
 
     /**
@@ -206,74 +206,74 @@ public final class ShareCoordinator implements ReplicatedState {
      *
      * @param stateEpoch -1 for a new one, or {@link #IF_ABSENT}
      */
-    public Outcome initialize(ShareKey key, int stateEpoch, long startOffset, Now now, Effects out) {
+    public Outcome initialize(SharePartitionKey key, int stateEpoch, long startOffset, StepTime now, CoordinatorEffects out) {
         if (!exists(key)) {
-            return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            return Outcome.failed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        @Nullable KeptState kept = states.get(key);
-        if (kept != null && (stateEpoch == IF_ABSENT || (stateEpoch != -1 && stateEpoch < kept.stateEpoch()))) {
-            return Outcome.refused(ErrorCode.FENCED_STATE_EPOCH);
+        @Nullable StoredShareState stored = states.get(key);
+        if (stored != null && (stateEpoch == IF_ABSENT || (stateEpoch != -1 && stateEpoch < stored.stateEpoch()))) {
+            return Outcome.failed(ErrorCode.FENCED_STATE_EPOCH);
         }
-        if (kept == null && !admitNew(key)) {
-            return Outcome.refused(ErrorCode.POLICY_VIOLATION);
+        if (stored == null && !admitNew(key)) {
+            return Outcome.failed(ErrorCode.POLICY_VIOLATION);
         }
         int epoch = stateEpoch == -1 || stateEpoch == IF_ABSENT ? highestStateEpoch + 1 : stateEpoch;
-        long start = Math.max(ShareState.UNBEGUN, startOffset);
-        begin(key, new ShareState(epoch, kept == null ? 0 : kept.leaderEpoch(), start, List.of()), now, out);
-        return FINE;
+        long start = Math.max(ShareState.UNINITIALIZED, startOffset);
+        createState(key, new ShareState(epoch, stored == null ? 0 : stored.leaderEpoch(), start, List.of()), now, out);
+        return OK;
     }
 
-    public Outcome delete(ShareKey key, Effects out) {
+    public Outcome delete(SharePartitionKey key, CoordinatorEffects out) {
         if (states.containsKey(key)) {
-            decide(CoordinatorRecord.tombstone(snapshotKey(key)), out);
+            replayAndAppend(CoordinatorRecord.tombstone(snapshotKey(key)), out);
         }
-        return FINE;
+        return OK;
     }
 
     /** Changes nothing. */
-    public Outcome summary(ShareKey key) {
-        return since(key, NO_MARK);
+    public Outcome summary(SharePartitionKey key) {
+        return since(key, NO_VERSION);
     }
 
-    private Outcome since(ShareKey key, long mark) {
-        @Nullable KeptState kept = states.get(key);
-        if (kept != null) {
-            return new Outcome(ErrorCode.NONE, kept.stateSince(mark), kept.mark());
+    private Outcome since(SharePartitionKey key, long version) {
+        @Nullable StoredShareState stored = states.get(key);
+        if (stored != null) {
+            return new Outcome(ErrorCode.NONE, stored.stateSince(version), stored.version());
         }
-        return exists(key) ? FINE : Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        return exists(key) ? OK : Outcome.failed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    private boolean admitNew(ShareKey key) {
-        boolean fits = memory.allows(Demand.GROWTH, STATE_BYTES);
+    private boolean admitNew(SharePartitionKey key) {
+        boolean fits = memory.allows(AllocationKind.GROWTH, STATE_BYTES);
         if (!fits) {
             memory.refuse("a new share partition of group " + key.groupId());
         }
         return fits;
     }
 
-    private static long heapBytes(String group, @Nullable KeptState kept) {
-        return kept == null
+    private static long heapBytes(String group, @Nullable StoredShareState stored) {
+        return stored == null
                 ? 0
-                : STATE_BYTES + 2L * group.length() + SPAN_BYTES * Math.min(kept.spans(), CHARGED_SPANS_MAX);
+                : STATE_BYTES + 2L * group.length() + SPAN_BYTES * Math.min(stored.spans(), CHARGED_SPANS_MAX);
     }
 
-    private boolean exists(ShareKey key) {
+    private boolean exists(SharePartitionKey key) {
         return key.partition() >= 0
                 && image.partition(key.topicId(), key.partition()).isPresent();
     }
 
-    private void begin(ShareKey key, ShareState state, Now now, Effects out) {
-        decide(
-                CoordinatorRecord.of(snapshotKey(key), KeptState.snapshot(0, state, now.wallMs(), now.wallMs()), 0),
+    private void createState(SharePartitionKey key, ShareState state, StepTime now, CoordinatorEffects out) {
+        replayAndAppend(
+                CoordinatorRecord.of(snapshotKey(key), StoredShareState.snapshot(0, state, now.wallMs(), now.wallMs()), 0),
                 out);
     }
 
-    private void decide(CoordinatorRecord record, Effects out) {
+    private void replayAndAppend(CoordinatorRecord record, CoordinatorEffects out) {
         replay(record);
         out.append(record);
     }
 
-    private static ShareSnapshotKey snapshotKey(ShareKey key) {
+    private static ShareSnapshotKey snapshotKey(SharePartitionKey key) {
         return new ShareSnapshotKey(key.groupId(), key.topicId(), key.partition());
     }
 }

@@ -1,12 +1,12 @@
 package io.odradek.broker.coordinator.txn;
 
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
-import io.odradek.broker.coordinator.runtime.ReplicatedState;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.limit.CoordinatorBudget;
-import io.odradek.broker.limit.Demand;
+import io.odradek.broker.limit.AllocationKind;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A transaction ends in two steps. First its end is decided and committed here, and from then on
  * nothing changes it; then its partitions get their markers, however often that must be tried.
  */
-public final class TransactionCoordinator implements ReplicatedState {
+public final class TransactionCoordinator implements CoordinatorStateMachine {
     /** What clients speak that keep their epoch from transaction to transaction. */
     public static final short BEFORE_KIP_890 = 1;
 
@@ -45,10 +45,10 @@ public final class TransactionCoordinator implements ReplicatedState {
 
     /** One transactional id. */
     private static final class Entry {
-        Transaction now;
+        TransactionMetadata metadata;
 
         /** The producer's epoch before its own last InitProducerId or EndTxn, whose response may be lost. */
-        Producer before = Producer.NONE;
+        ProducerIdAndEpoch lastProducer = ProducerIdAndEpoch.NONE;
 
         /** Partitions of the ending transaction that have no marker yet. */
         SortedMap<String, SortedSet<Integer>> unmarked = new TreeMap<>();
@@ -56,28 +56,28 @@ public final class TransactionCoordinator implements ReplicatedState {
         /** Requests that came while it was ending. */
         List<Postponed> postponed = new ArrayList<>(0);
 
-        Entry(Transaction now) {
-            this.now = now;
+        Entry(TransactionMetadata metadata) {
+            this.metadata = metadata;
         }
     }
 
     /**
      * A request that is made again when the transaction has ended.
      *
-     * @param refuse when that takes too long
+     * @param reject when that takes too long
      */
-    private record Postponed(Timers.Action again, Timers.Action refuse) {}
+    private record Postponed(CoordinatorTimers.Action retry, CoordinatorTimers.Action reject) {}
 
     /** The deadline of what was postponed. */
-    private record Patience(String id) {}
+    private record PostponeTimeoutKey(String id) {}
 
     /**
      * Who writes, or why not. A new producer id is needed, and the request is to be made again with
      * one, where both are missing.
      */
-    public record Identity(ErrorCode error, Producer producer) {
-        public static Identity refused(ErrorCode error) {
-            return new Identity(error, Producer.NONE);
+    public record ProducerResult(ErrorCode error, ProducerIdAndEpoch producer) {
+        public static ProducerResult failed(ErrorCode error) {
+            return new ProducerResult(error, ProducerIdAndEpoch.NONE);
         }
 
         public boolean needsProducerId() {
@@ -85,16 +85,16 @@ public final class TransactionCoordinator implements ReplicatedState {
         }
     }
 
-    private static final Identity NEEDS_PRODUCER_ID = new Identity(ErrorCode.NONE, Producer.NONE);
+    private static final ProducerResult NEEDS_PRODUCER_ID = new ProducerResult(ErrorCode.NONE, ProducerIdAndEpoch.NONE);
 
     private final TransactionSettings settings;
-    private final ReplyTo<MarkerOrder> markers;
+    private final ReplyTo<PendingMarkers> markers;
     private final Map<String, Entry> entries = new HashMap<>();
-    private final Timers timers = new Timers();
+    private final CoordinatorTimers timers = new CoordinatorTimers();
     private final CoordinatorBudget.Account memory;
 
     /** Without a heap budget. */
-    public TransactionCoordinator(TransactionSettings settings, ReplyTo<MarkerOrder> markers) {
+    public TransactionCoordinator(TransactionSettings settings, ReplyTo<PendingMarkers> markers) {
         this(settings, markers, CoordinatorBudget.unlimited());
     }
 
@@ -102,7 +102,7 @@ public final class TransactionCoordinator implements ReplicatedState {
      * @param markers told to write markers, when that is committed
      */
     public TransactionCoordinator(
-            TransactionSettings settings, ReplyTo<MarkerOrder> markers, CoordinatorBudget.Account memory) {
+            TransactionSettings settings, ReplyTo<PendingMarkers> markers, CoordinatorBudget.Account memory) {
         this.memory = memory;
         this.settings = settings;
         this.markers = markers;
@@ -116,7 +116,7 @@ public final class TransactionCoordinator implements ReplicatedState {
             return;
         }
         if (record.value() instanceof TransactionLogValue value) {
-            Transaction transaction = Transaction.of(value);
+            TransactionMetadata transaction = TransactionMetadata.of(value);
             memory.charge(transaction.heapBytes(id));
             release(id, entries.put(id, new Entry(transaction)));
         } else {
@@ -126,18 +126,18 @@ public final class TransactionCoordinator implements ReplicatedState {
 
     private void release(String id, @Nullable Entry entry) {
         if (entry != null) {
-            memory.charge(-entry.now.heapBytes(id));
+            memory.charge(-entry.metadata.heapBytes(id));
         }
     }
 
     @Override
-    public void loaded(ClusterImage image, Now now, Effects out) {
+    public void loaded(ClusterImage image, StepTime now, CoordinatorEffects out) {
         memory.activate(image);
         entries.forEach((id, entry) -> {
-            if (entry.now.state().isEnding()) {
-                mark(id, entry, out);
+            if (entry.metadata.state().isPreparing()) {
+                sendMarkers(id, entry, out);
             } else {
-                watch(id, entry.now, now);
+                updateTimeout(id, entry.metadata, now);
             }
         });
         expireLater(now);
@@ -149,7 +149,7 @@ public final class TransactionCoordinator implements ReplicatedState {
     }
 
     @Override
-    public void onMetadata(ClusterImage image, ImageDelta delta, Now now, Effects out) {
+    public void onMetadata(ClusterImage image, ImageDelta delta, StepTime now, CoordinatorEffects out) {
         // Whoever writes markers finds out which topics are gone.
     }
 
@@ -159,41 +159,41 @@ public final class TransactionCoordinator implements ReplicatedState {
     }
 
     @Override
-    public void onTime(Now now, Effects out) {
+    public void onTime(StepTime now, CoordinatorEffects out) {
         timers.fire(now, out);
     }
 
-    private void put(String id, Entry entry, Transaction next, Now now, Effects out) {
-        memory.charge(next.heapBytes(id) - entry.now.heapBytes(id));
-        entry.now = next;
+    private void put(String id, Entry entry, TransactionMetadata next, StepTime now, CoordinatorEffects out) {
+        memory.charge(next.heapBytes(id) - entry.metadata.heapBytes(id));
+        entry.metadata = next;
         out.append(next.record(id));
-        watch(id, next, now);
+        updateTimeout(id, next, now);
     }
 
     /** An open transaction ends when its time is up. */
-    private void watch(String id, Transaction transaction, Now now) {
+    private void updateTimeout(String id, TransactionMetadata transaction, StepTime now) {
         if (transaction.state() == TransactionState.ONGOING) {
-            long left = transaction.startedMs() + transaction.timeoutMs() - now.wallMs();
+            long remaining = transaction.startedMs() + transaction.timeoutMs() - now.wallMs();
             timers.set(
                     id,
-                    now.monotonicMs() + Math.clamp(left, 0, transaction.timeoutMs()),
+                    now.monotonicMs() + Math.clamp(remaining, 0, transaction.timeoutMs()),
                     (at, out) -> timedOut(id, at, out));
         } else {
             timers.cancel(id);
         }
     }
 
-    private void timedOut(String id, Now now, Effects out) {
+    private void timedOut(String id, StepTime now, CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
-        if (entry != null && entry.now.state() == TransactionState.ONGOING) {
+        if (entry != null && entry.metadata.state() == TransactionState.ONGOING) {
             fence(id, entry, now, out);
         }
     }
 
     /** Aborts it, and shuts out who has written. */
-    private void fence(String id, Entry entry, Now now, Effects out) {
-        entry.before = Producer.NONE;
-        end(id, entry, entry.now.ending(false, entry.now.producer().next(), Producer.NONE, now.wallMs()), now, out);
+    private void fence(String id, Entry entry, StepTime now, CoordinatorEffects out) {
+        entry.lastProducer = ProducerIdAndEpoch.NONE;
+        end(id, entry, entry.metadata.prepare(false, entry.metadata.producer().next(), ProducerIdAndEpoch.NONE, now.wallMs()), now, out);
     }
 
     // ------------------------------------------------------------------ who writes
@@ -202,19 +202,19 @@ public final class TransactionCoordinator implements ReplicatedState {
      * Gives a transactional id to who asks, and shuts out who had it.
      *
      * @param claimed who it was, as a client says that goes on after an error (KIP-360); {@link
-     *     Producer#NONE} from one that begins
+     *     ProducerIdAndEpoch#NONE} from one that begins
      * @param newId an unused producer id, if there is one at hand
      */
-    public void take(
+    public void initProducerId(
             String id,
             int timeoutMs,
-            Producer claimed,
+            ProducerIdAndEpoch claimed,
             OptionalLong newId,
-            ReplyTo<Identity> to,
-            Now now,
-            Effects out) {
+            ReplyTo<ProducerResult> to,
+            StepTime now,
+            CoordinatorEffects out) {
         if (timeoutMs <= 0 || timeoutMs > settings.timeoutMaxMs()) {
-            out.reply(to, Identity.refused(ErrorCode.INVALID_TRANSACTION_TIMEOUT));
+            out.reply(to, ProducerResult.failed(ErrorCode.INVALID_TRANSACTION_TIMEOUT));
             return;
         }
         @Nullable Entry entry = entries.get(id);
@@ -223,141 +223,141 @@ public final class TransactionCoordinator implements ReplicatedState {
                 out.reply(to, NEEDS_PRODUCER_ID);
                 return;
             }
-            Transaction fresh = Transaction.fresh(newId.getAsLong(), timeoutMs, now.wallMs());
-            if (!memory.allows(Demand.NEW, fresh.heapBytes(id))) {
+            TransactionMetadata created = TransactionMetadata.create(newId.getAsLong(), timeoutMs, now.wallMs());
+            if (!memory.allows(AllocationKind.NEW, created.heapBytes(id))) {
                 memory.refuse("new transactional id " + id);
-                out.reply(to, Identity.refused(ErrorCode.POLICY_VIOLATION));
+                out.reply(to, ProducerResult.failed(ErrorCode.POLICY_VIOLATION));
                 return;
             }
-            memory.charge(fresh.heapBytes(id));
-            Entry added = new Entry(fresh);
+            memory.charge(created.heapBytes(id));
+            Entry added = new Entry(created);
             entries.put(id, added);
-            put(id, added, fresh, now, out);
-            out.reply(to, new Identity(ErrorCode.NONE, fresh.producer()));
+            put(id, added, created, now, out);
+            out.reply(to, new ProducerResult(ErrorCode.NONE, created.producer()));
             return;
         }
-        Identity taken = take(id, entry, timeoutMs, claimed, newId, now, out);
-        if (taken.error() != ErrorCode.CONCURRENT_TRANSACTIONS) {
-            out.reply(to, taken);
+        ProducerResult result = initProducerId(id, entry, timeoutMs, claimed, newId, now, out);
+        if (result.error() != ErrorCode.CONCURRENT_TRANSACTIONS) {
+            out.reply(to, result);
             return;
         }
         postpone(
                 id,
                 entry,
-                (at, effects) -> take(id, timeoutMs, claimed, newId, to, at, effects),
-                (_, effects) -> effects.reply(to, taken),
+                (at, effects) -> initProducerId(id, timeoutMs, claimed, newId, to, at, effects),
+                (_, effects) -> effects.reply(to, result),
                 now,
                 out);
     }
 
-    private Identity take(
-            String id, Entry entry, int timeoutMs, Producer claimed, OptionalLong newId, Now now, Effects out) {
-        Producer current = entry.now.writer();
-        boolean begins = claimed.id() < 0;
-        boolean repeated = !begins && claimed.equals(entry.before);
-        if (!begins && !repeated && !claimed.equals(current)) {
-            return Identity.refused(ErrorCode.PRODUCER_FENCED);
+    private ProducerResult initProducerId(
+            String id, Entry entry, int timeoutMs, ProducerIdAndEpoch claimed, OptionalLong newId, StepTime now, CoordinatorEffects out) {
+        ProducerIdAndEpoch current = entry.metadata.writer();
+        boolean isNewInstance = claimed.id() < 0;
+        boolean isRetry = !isNewInstance && claimed.equals(entry.lastProducer);
+        if (!isNewInstance && !isRetry && !claimed.equals(current)) {
+            return ProducerResult.failed(ErrorCode.PRODUCER_FENCED);
         }
-        if (entry.now.state().isEnding()) {
-            return Identity.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
+        if (entry.metadata.state().isPreparing()) {
+            return ProducerResult.failed(ErrorCode.CONCURRENT_TRANSACTIONS);
         }
-        if (entry.now.state() == TransactionState.ONGOING) {
-            if (repeated) {
-                return Identity.refused(ErrorCode.PRODUCER_FENCED);
+        if (entry.metadata.state() == TransactionState.ONGOING) {
+            if (isRetry) {
+                return ProducerResult.failed(ErrorCode.PRODUCER_FENCED);
             }
             fence(id, entry, now, out);
             // The abort took a new epoch, which must not fence the retry of this request.
-            entry.before = begins ? Producer.NONE : claimed;
-            return Identity.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
+            entry.lastProducer = isNewInstance ? ProducerIdAndEpoch.NONE : claimed;
+            return ProducerResult.failed(ErrorCode.CONCURRENT_TRANSACTIONS);
         }
-        if (repeated && entry.now.state() == TransactionState.EMPTY) {
-            return new Identity(ErrorCode.NONE, current);
+        if (isRetry && entry.metadata.state() == TransactionState.EMPTY) {
+            return new ProducerResult(ErrorCode.NONE, current);
         }
-        Producer next = repeated ? current : current.next();
+        ProducerIdAndEpoch next = isRetry ? current : current.next();
         if (current.isExhausted()) {
             if (newId.isEmpty()) {
                 return NEEDS_PRODUCER_ID;
             }
-            next = new Producer(newId.getAsLong(), (short) 0);
+            next = new ProducerIdAndEpoch(newId.getAsLong(), (short) 0);
         }
-        put(id, entry, entry.now.taken(next, timeoutMs, now.wallMs()), now, out);
-        entry.before = begins ? Producer.NONE : claimed;
-        return new Identity(ErrorCode.NONE, next);
+        put(id, entry, entry.metadata.initialized(next, timeoutMs, now.wallMs()), now, out);
+        entry.lastProducer = isNewInstance ? ProducerIdAndEpoch.NONE : claimed;
+        return new ProducerResult(ErrorCode.NONE, next);
     }
 
     // ------------------------------------------------------------------ partitions
 
     /** Makes partitions part of the transaction; begins one if none is open. */
-    public void add(
+    public void addPartitions(
             String id,
-            Producer by,
+            ProducerIdAndEpoch requester,
             Map<String, List<Integer>> partitions,
             short version,
-            ReplyTo<Verified> to,
-            Now now,
-            Effects out) {
+            ReplyTo<VerificationResult> to,
+            StepTime now,
+            CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
-        ErrorCode refusal = refusal(entry, by);
-        if (entry == null || refusal != ErrorCode.NONE) {
-            out.reply(to, new Verified(refusal, -1));
+        ErrorCode error = validateProducer(entry, requester);
+        if (entry == null || error != ErrorCode.NONE) {
+            out.reply(to, new VerificationResult(error, -1));
             return;
         }
-        if (entry.now.state().isEnding()) {
+        if (entry.metadata.state().isPreparing()) {
             postpone(
                     id,
                     entry,
-                    (at, effects) -> add(id, by, partitions, version, to, at, effects),
-                    (_, effects) -> effects.reply(to, new Verified(ErrorCode.CONCURRENT_TRANSACTIONS, -1)),
+                    (at, effects) -> addPartitions(id, requester, partitions, version, to, at, effects),
+                    (_, effects) -> effects.reply(to, new VerificationResult(ErrorCode.CONCURRENT_TRANSACTIONS, -1)),
                     now,
                     out);
             return;
         }
-        if (entry.now.state() != TransactionState.ONGOING || !entry.now.has(partitions)) {
-            entry.before = Producer.NONE;
-            put(id, entry, entry.now.with(partitions, version, now.wallMs()), now, out);
+        if (entry.metadata.state() != TransactionState.ONGOING || !entry.metadata.containsAll(partitions)) {
+            entry.lastProducer = ProducerIdAndEpoch.NONE;
+            put(id, entry, entry.metadata.with(partitions, version, now.wallMs()), now, out);
         }
-        out.reply(to, new Verified(ErrorCode.NONE, entry.now.startedMs()));
+        out.reply(to, new VerificationResult(ErrorCode.NONE, entry.metadata.startedMs()));
     }
 
     /**
      * What a partition's leader is told before it takes the first records of a transaction.
      *
-     * @param startedMs see {@link MarkerOrder#startedMs}
+     * @param startedMs see {@link PendingMarkers#startedMs}
      */
-    public record Verified(ErrorCode error, long startedMs) {}
+    public record VerificationResult(ErrorCode error, long startedMs) {}
 
     /** Whether the producer's open transaction has the partitions. */
     public void verify(
-            String id, Producer by, Map<String, List<Integer>> partitions, ReplyTo<Verified> to, Effects out) {
+            String id, ProducerIdAndEpoch requester, Map<String, List<Integer>> partitions, ReplyTo<VerificationResult> to, CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
-        ErrorCode refusal = refusal(entry, by);
-        if (entry == null || refusal != ErrorCode.NONE) {
-            out.reply(to, new Verified(refusal, -1));
+        ErrorCode error = validateProducer(entry, requester);
+        if (entry == null || error != ErrorCode.NONE) {
+            out.reply(to, new VerificationResult(error, -1));
             return;
         }
-        boolean has = entry.now.state() == TransactionState.ONGOING && entry.now.has(partitions);
-        out.reply(to, new Verified(has ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE, entry.now.startedMs()));
+        boolean has = entry.metadata.state() == TransactionState.ONGOING && entry.metadata.containsAll(partitions);
+        out.reply(to, new VerificationResult(has ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE, entry.metadata.startedMs()));
     }
 
-    private static ErrorCode refusal(@Nullable Entry entry, Producer by) {
-        if (entry == null || entry.now.writer().id() != by.id()) {
+    private static ErrorCode validateProducer(@Nullable Entry entry, ProducerIdAndEpoch requester) {
+        if (entry == null || entry.metadata.writer().id() != requester.id()) {
             return ErrorCode.INVALID_PRODUCER_ID_MAPPING;
         }
-        return entry.now.writer().epoch() == by.epoch() ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
+        return entry.metadata.writer().epoch() == requester.epoch() ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
     }
 
-    private void postpone(String id, Entry entry, Timers.Action again, Timers.Action refuse, Now now, Effects out) {
-        if (settings.patienceMs() <= 0 || entry.postponed.size() >= POSTPONED_MAX) {
-            refuse.run(now, out);
+    private void postpone(String id, Entry entry, CoordinatorTimers.Action retry, CoordinatorTimers.Action reject, StepTime now, CoordinatorEffects out) {
+        if (settings.completionWaitMs() <= 0 || entry.postponed.size() >= POSTPONED_MAX) {
+            reject.run(now, out);
             return;
         }
         if (entry.postponed.isEmpty()) {
             timers.set(
-                    new Patience(id),
-                    now.monotonicMs() + settings.patienceMs(),
-                    (at, effects) -> takePostponed(entry).forEach(one -> one.refuse.run(at, effects)));
+                    new PostponeTimeoutKey(id),
+                    now.monotonicMs() + settings.completionWaitMs(),
+                    (at, effects) -> takePostponed(entry).forEach(one -> one.reject.run(at, effects)));
         }
-        entry.postponed.add(new Postponed(again, refuse));
+        entry.postponed.add(new Postponed(retry, reject));
     }
 
     private static List<Postponed> takePostponed(Entry entry) {
@@ -367,11 +367,11 @@ public final class TransactionCoordinator implements ReplicatedState {
     }
 
     /** All of the transaction's partitions have their markers. */
-    private void ended(String id, Entry entry, Now now, Effects out) {
-        put(id, entry, entry.now.ended(now.wallMs()), now, out);
+    private void onTransactionEnd(String id, Entry entry, StepTime now, CoordinatorEffects out) {
+        put(id, entry, entry.metadata.complete(now.wallMs()), now, out);
         if (!entry.postponed.isEmpty()) {
-            timers.cancel(new Patience(id));
-            takePostponed(entry).forEach(one -> one.again.run(now, out));
+            timers.cancel(new PostponeTimeoutKey(id));
+            takePostponed(entry).forEach(one -> one.retry.run(now, out));
         }
     }
 
@@ -382,91 +382,91 @@ public final class TransactionCoordinator implements ReplicatedState {
      */
     public void end(
             String id,
-            Producer by,
+            ProducerIdAndEpoch requester,
             boolean commit,
             boolean newEpoch,
             OptionalLong newId,
-            ReplyTo<Identity> to,
-            Now now,
-            Effects out) {
+            ReplyTo<ProducerResult> to,
+            StepTime now,
+            CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
         if (entry == null) {
-            out.reply(to, Identity.refused(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
+            out.reply(to, ProducerResult.failed(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
             return;
         }
-        Ending ending = newEpoch
-                ? Ending.since2(entry.now, by, commit, newId, now.wallMs())
-                : Ending.before2(entry.now, by, commit, now.wallMs());
+        EndTxnDecision decision = newEpoch
+                ? EndTxnDecision.forV2(entry.metadata, requester, commit, newId, now.wallMs())
+                : EndTxnDecision.forV1(entry.metadata, requester, commit, now.wallMs());
         out.reply(
                 to,
-                switch (ending) {
-                    case Ending.Refused(ErrorCode error) -> Identity.refused(error);
-                    case Ending.Done(Producer producer) -> new Identity(ErrorCode.NONE, producer);
-                    case Ending.NeedsProducerId() -> NEEDS_PRODUCER_ID;
-                    case Ending.Decided(Transaction next, Producer answer) -> {
+                switch (decision) {
+                    case EndTxnDecision.Rejected(ErrorCode error) -> ProducerResult.failed(error);
+                    case EndTxnDecision.AlreadyCompleted(ProducerIdAndEpoch producer) -> new ProducerResult(ErrorCode.NONE, producer);
+                    case EndTxnDecision.NeedsProducerId() -> NEEDS_PRODUCER_ID;
+                    case EndTxnDecision.Accepted(TransactionMetadata next, ProducerIdAndEpoch responseProducer) -> {
                         end(id, entry, next, now, out);
-                        entry.before = newEpoch ? by : Producer.NONE;
-                        yield new Identity(ErrorCode.NONE, answer);
+                        entry.lastProducer = newEpoch ? requester : ProducerIdAndEpoch.NONE;
+                        yield new ProducerResult(ErrorCode.NONE, responseProducer);
                     }
                 });
     }
 
-    private void end(String id, Entry entry, Transaction next, Now now, Effects out) {
+    private void end(String id, Entry entry, TransactionMetadata next, StepTime now, CoordinatorEffects out) {
         if (next.partitions().isEmpty()) { // Nothing was written, nobody is to be told.
-            put(id, entry, next.ended(now.wallMs()), now, out);
+            put(id, entry, next.complete(now.wallMs()), now, out);
             return;
         }
         put(id, entry, next, now, out);
-        mark(id, entry, out);
+        sendMarkers(id, entry, out);
     }
 
-    private void mark(String id, Entry entry, Effects out) {
+    private void sendMarkers(String id, Entry entry, CoordinatorEffects out) {
         entry.unmarked = new TreeMap<>();
-        entry.now.partitions().forEach((topic, ids) -> entry.unmarked.put(topic, new TreeSet<>(ids)));
-        Transaction now = entry.now;
+        entry.metadata.partitions().forEach((topic, ids) -> entry.unmarked.put(topic, new TreeSet<>(ids)));
+        TransactionMetadata now = entry.metadata;
         boolean commit = now.state() == TransactionState.PREPARE_COMMIT;
         out.reply(
-                markers, new MarkerOrder(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()));
+                markers, new PendingMarkers(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()));
     }
 
     /** Partitions of a topic have the markers that were ordered, or are gone. */
-    public void marked(MarkerOrder order, String topic, Collection<Integer> partitions, Now now, Effects out) {
+    public void onMarkersWritten(PendingMarkers order, String topic, Collection<Integer> partitions, StepTime now, CoordinatorEffects out) {
         String id = order.transactionalId();
         @Nullable Entry entry = entries.get(id);
         boolean current = entry != null
-                && entry.now.state().isEnding()
-                && entry.now.producer().equals(order.producer())
-                && entry.now.startedMs() == order.startedMs();
+                && entry.metadata.state().isPreparing()
+                && entry.metadata.producer().equals(order.producer())
+                && entry.metadata.startedMs() == order.startedMs();
         if (entry == null || !current) {
             return; // That transaction has ended since.
         }
-        @Nullable SortedSet<Integer> left = entry.unmarked.get(topic);
-        if (left != null && left.removeAll(partitions) && left.isEmpty()) {
+        @Nullable SortedSet<Integer> remaining = entry.unmarked.get(topic);
+        if (remaining != null && remaining.removeAll(partitions) && remaining.isEmpty()) {
             entry.unmarked.remove(topic);
         }
         if (entry.unmarked.isEmpty()) {
-            ended(id, entry, now, out);
+            onTransactionEnd(id, entry, now, out);
         }
     }
 
     // ------------------------------------------------------------------ questions
 
-    public void describe(String id, ReplyTo<DescribeTransactionsResponse.TransactionState> to, Effects out) {
+    public void describe(String id, ReplyTo<DescribeTransactionsResponse.TransactionState> to, CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
-        out.reply(to, entry == null ? TransactionQueries.missing(id) : TransactionQueries.describe(id, entry.now));
+        out.reply(to, entry == null ? TransactionDescriber.missing(id) : TransactionDescriber.describe(id, entry.metadata));
     }
 
     /** Those that pass the request's filters. */
     public void list(
             TransactionFilter filter,
             ReplyTo<List<ListTransactionsResponse.TransactionState>> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         List<ListTransactionsResponse.TransactionState> found = new ArrayList<>();
         entries.forEach((id, entry) -> {
-            if (filter.passes(id, entry.now, now.wallMs())) {
+            if (filter.matches(id, entry.metadata, now.wallMs())) {
                 found.add(new ListTransactionsResponse.TransactionState(
-                        id, entry.now.producer().id(), entry.now.state().title()));
+                        id, entry.metadata.producer().id(), entry.metadata.state().displayName()));
             }
         });
         out.reply(to, found);
@@ -474,17 +474,17 @@ public final class TransactionCoordinator implements ReplicatedState {
 
     // ------------------------------------------------------------------ housekeeping
 
-    private void expireLater(Now now) {
+    private void expireLater(StepTime now) {
         timers.set(EXPIRY, now.monotonicMs() + settings.expiryIntervalMs(), (at, out) -> {
             expire(at, out);
             expireLater(at);
         });
     }
 
-    private void expire(Now now, Effects out) {
+    private void expire(StepTime now, CoordinatorEffects out) {
         entries.entrySet().removeIf(named -> {
-            Transaction transaction = named.getValue().now;
-            boolean old = !transaction.state().isEnding()
+            TransactionMetadata transaction = named.getValue().metadata;
+            boolean old = !transaction.state().isPreparing()
                     && transaction.state() != TransactionState.ONGOING
                     && now.wallMs() - transaction.updatedMs() >= settings.idExpirationMs();
             if (old) {

@@ -34,7 +34,7 @@ public final class TransactionFilter {
         return unknownStates;
     }
 
-    boolean passes(String id, Transaction transaction, long nowMs) {
+    boolean matches(String id, TransactionMetadata transaction, long nowMs) {
         boolean everyState = states.isEmpty() && unknownStates.isEmpty();
         return (everyState || states.contains(transaction.state()))
                 && (producerIds.isEmpty()

@@ -6,7 +6,7 @@ package io.odradek.broker.coordinator.txn;
  * @param timeoutMaxMs {@code transaction.max.timeout.ms}
  * @param idExpirationMs {@code transactional.id.expiration.ms}
  * @param expiryIntervalMs {@code transaction.remove.expired.transaction.cleanup.interval.ms}
- * @param patienceMs how long a request waits until the transaction before it has ended, before its
+ * @param completionWaitMs how long a request waits until the transaction before it has ended, before its
  *     client is told to come again
  */
-public record TransactionSettings(int timeoutMaxMs, long idExpirationMs, long expiryIntervalMs, long patienceMs) {}
+public record TransactionSettings(int timeoutMaxMs, long idExpirationMs, long expiryIntervalMs, long completionWaitMs) {}

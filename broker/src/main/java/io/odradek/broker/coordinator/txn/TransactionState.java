@@ -15,11 +15,11 @@ public enum TransactionState {
     PREPARE_EPOCH_FENCE(7, "PrepareEpochFence");
 
     private final byte id;
-    private final String title;
+    private final String displayName;
 
-    TransactionState(int id, String title) {
+    TransactionState(int id, String displayName) {
         this.id = (byte) id;
-        this.title = title;
+        this.displayName = displayName;
     }
 
     byte id() {
@@ -27,8 +27,8 @@ public enum TransactionState {
     }
 
     /** As the tools print it. */
-    public String title() {
-        return title;
+    public String displayName() {
+        return displayName;
     }
 
     /**
@@ -43,22 +43,22 @@ public enum TransactionState {
         throw new IllegalArgumentException("no transaction state has the number " + id);
     }
 
-    static Optional<TransactionState> named(String title) {
+    static Optional<TransactionState> named(String displayName) {
         return Arrays.stream(values())
-                .filter(state -> state.title.equals(title))
+                .filter(state -> state.displayName.equals(displayName))
                 .findFirst();
     }
 
     /** Its end is decided, and the partitions are being told. */
-    boolean isEnding() {
+    boolean isPreparing() {
         return this == PREPARE_COMMIT || this == PREPARE_ABORT;
     }
 
-    static TransactionState ending(boolean commit) {
+    static TransactionState prepareState(boolean commit) {
         return commit ? PREPARE_COMMIT : PREPARE_ABORT;
     }
 
-    static TransactionState ended(boolean commit) {
+    static TransactionState completeState(boolean commit) {
         return commit ? COMPLETE_COMMIT : COMPLETE_ABORT;
     }
 }

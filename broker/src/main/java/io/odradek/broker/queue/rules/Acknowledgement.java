@@ -1,6 +1,6 @@
 package io.odradek.broker.queue.rules;
 
-import io.odradek.broker.coordinator.share.Span;
+import io.odradek.broker.coordinator.share.OffsetSpan;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,8 @@ public record Acknowledgement(long first, long last, List<Byte> types) {
     private static final List<Type> TYPES = List.of(Type.values());
 
     /** The same as spans in order; null where they overlap, or do not make sense. */
-    public static @Nullable List<Span<Type>> spans(List<Acknowledgement> all) {
-        List<Span<Type>> spans = new ArrayList<>();
+    public static @Nullable List<OffsetSpan<Type>> spans(List<Acknowledgement> all) {
+        List<OffsetSpan<Type>> spans = new ArrayList<>();
         long next = 0;
         for (Acknowledgement one : all) {
             if (one.first < next || one.last < one.first || one.last == Long.MAX_VALUE || !one.addTo(spans)) {
@@ -37,7 +37,7 @@ public record Acknowledgement(long first, long last, List<Byte> types) {
         return spans;
     }
 
-    private boolean addTo(List<Span<Type>> spans) {
+    private boolean addTo(List<OffsetSpan<Type>> spans) {
         int count = types.size();
         if (count != 1 && count != last - first + 1) {
             return false;
@@ -49,7 +49,7 @@ public record Acknowledgement(long first, long last, List<Byte> types) {
                 return false;
             }
             if (i == count - 1 || types.get(i + 1) != code) {
-                spans.add(new Span<>(first + from, i == count - 1 ? last : first + i, TYPES.get(code)));
+                spans.add(new OffsetSpan<>(first + from, i == count - 1 ? last : first + i, TYPES.get(code)));
                 from = i + 1;
             }
         }

@@ -1,6 +1,6 @@
 package io.odradek.broker.queue.rules;
 
-import io.odradek.broker.coordinator.share.Span;
+import io.odradek.broker.coordinator.share.OffsetSpan;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
@@ -9,8 +9,8 @@ import java.util.function.Consumer;
  * is four numbers in arrays and no object. Confined to their share partition.
  */
 final class DelayedRecords {
-    private static final int ROOM_MIN = 8;
-    private static final long GONE = -1;
+    private static final int MIN_CAPACITY = 8;
+    private static final long REMOVED = -1;
 
     // The entries from head to end, in the order of their offsets. The one at head is not gone.
     private long[] firsts = new long[0];
@@ -27,7 +27,7 @@ final class DelayedRecords {
     /** @param first behind all that were added before */
     void add(long first, long last, long timeMs) {
         if (end == firsts.length) {
-            repack();
+            resize();
         }
         append(first, last, timeMs);
     }
@@ -45,17 +45,17 @@ final class DelayedRecords {
     }
 
     /** Takes out those whose time has come. */
-    void takeDue(long wallMs, Consumer<Span<Boolean>> due) {
+    void takeDue(long wallMs, Consumer<OffsetSpan<Boolean>> due) {
         while (size > 0 && nextMs() <= wallMs) {
             int entry = removeEarliest();
-            due.accept(new Span<>(firsts[entry], lasts[entry], true));
-            lasts[entry] = GONE;
+            due.accept(new OffsetSpan<>(firsts[entry], lasts[entry], true));
+            lasts[entry] = REMOVED;
         }
-        while (head < end && lasts[head] == GONE) {
+        while (head < end && lasts[head] == REMOVED) {
             head++;
         }
-        if (firsts.length > 4 * (size + ROOM_MIN)) {
-            repack();
+        if (firsts.length > 4 * (size + MIN_CAPACITY)) {
+            resize();
         }
     }
 
@@ -87,34 +87,34 @@ final class DelayedRecords {
         if (head < end) {
             firsts[head] = Math.max(firsts[head], offset);
         }
-        repack();
+        resize();
     }
 
     /** Moves what is left to new arrays, with room for half as many again. */
-    private void repack() {
+    private void resize() {
         long[] oldFirsts = firsts;
         long[] oldLasts = lasts;
         long[] oldTimes = times;
         int from = head;
         int to = end;
-        int room = size + size / 2 + ROOM_MIN;
-        firsts = new long[room];
-        lasts = new long[room];
-        times = new long[room];
-        byTime = new int[room];
+        int capacity = size + size / 2 + MIN_CAPACITY;
+        firsts = new long[capacity];
+        lasts = new long[capacity];
+        times = new long[capacity];
+        byTime = new int[capacity];
         head = 0;
         end = 0;
         size = 0;
         for (int entry = from; entry < to; entry++) {
-            if (oldLasts[entry] != GONE) {
+            if (oldLasts[entry] != REMOVED) {
                 append(oldFirsts[entry], oldLasts[entry], oldTimes[entry]);
             }
         }
     }
 
-    /** The lowest offset that waits, or {@code otherwise} if that is lower. */
-    long firstOr(long otherwise) {
-        return head == end ? otherwise : Math.min(otherwise, firsts[head]);
+    /** The lowest offset that waits, or {@code fallback} if that is lower. */
+    long firstOr(long fallback) {
+        return head == end ? fallback : Math.min(fallback, firsts[head]);
     }
 
     /** The lowest offset from {@code offset} on that waits; {@link Long#MAX_VALUE} if there is none. */

@@ -8,7 +8,7 @@ public final class DeliveryTime {
     public static final String HEADER = DeliveryHeader.NAME;
 
     /** The time of a record that names none. */
-    public static final long AT_ONCE = DeliveryHeader.NONE;
+    public static final long IMMEDIATE = DeliveryHeader.NONE;
 
     private DeliveryTime() {}
 

@@ -1,5 +1,5 @@
 /**
- * Followers: {@code Fetchers} has one {@code LeaderFetcher} for each broker that leads partitions
+ * Followers: {@code ReplicaFetcherManager} has one {@code ReplicaFetcher} for each broker that leads partitions
  * of the shard; what it brings is appended by the replica itself.
  */
 @NullMarked

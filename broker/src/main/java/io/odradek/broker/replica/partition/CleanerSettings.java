@@ -33,12 +33,12 @@ public record CleanerSettings(int threads, long backoffNanos, long mapBytes, dou
 
     /** The same with offset maps that fit the heap. A smaller map only takes more passes. */
     public CleanerSettings fit(long heapBytes) {
-        long most = heapBytes / MAP_HEAP_DIVISOR / Math.max(1, threads);
-        return new CleanerSettings(threads, backoffNanos, Math.min(mapBytes, most), loadFactor, bytesPerSecond);
+        long maxMapBytes = heapBytes / MAP_HEAP_DIVISOR / Math.max(1, threads);
+        return new CleanerSettings(threads, backoffNanos, Math.min(mapBytes, maxMapBytes), loadFactor, bytesPerSecond);
     }
 
     /** How long to rest after so many bytes were read, and at most as many written. */
-    long restNanos(long bytes) {
+    long throttleNanos(long bytes) {
         return (long) Math.min(2.0 * bytes / bytesPerSecond * 1e9, 10e9);
     }
 }

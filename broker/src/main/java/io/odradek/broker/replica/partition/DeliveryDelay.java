@@ -1,7 +1,7 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.log.io.ColdRead;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.TimestampedOffset;
 import io.odradek.log.shard.Shard;
@@ -17,34 +17,34 @@ final class DeliveryDelay {
     /** Records that come due one after another are let go in steps of so long. */
     private static final long STEP_MS = 10;
 
-    private static final long AGAIN_MS = 500;
+    private static final long RETRY_MS = 500;
 
     private final PartitionAccess partition;
-    private final ShardTools shard;
-    private final Runnable used;
-    private final Runnable due;
+    private final ShardContext context;
+    private final Runnable beforeRead;
+    private final Runnable onDue;
     private long delayMs;
 
     /** What is below it is due, and committed. */
-    private long visible;
+    private long visibleOffset;
 
-    /** Set while the batch at {@link #visible} is known to be too young. */
+    /** Set while the batch at {@link #visibleOffset} is known to be too young. */
     private Shard.@Nullable Timer timer;
 
     /** Null in the many replicas without a delay. */
-    private @Nullable Impatience reader;
+    private @Nullable NonBlockingReader reader;
 
-    private boolean bringing;
+    private boolean prefetching;
 
     /**
-     * @param used told before the log is read
-     * @param due told when more may be read
+     * @param beforeRead told before the log is read
+     * @param onDue told when more may be read
      */
-    DeliveryDelay(PartitionAccess partition, ShardTools shard, Runnable used, Runnable due) {
+    DeliveryDelay(PartitionAccess partition, ShardContext context, Runnable beforeRead, Runnable onDue) {
         this.partition = partition;
-        this.shard = shard;
-        this.used = used;
-        this.due = due;
+        this.context = context;
+        this.beforeRead = beforeRead;
+        this.onDue = onDue;
     }
 
     /** Returns whether the delay changed. */
@@ -54,61 +54,61 @@ final class DeliveryDelay {
         }
         delayMs = newDelayMs;
         close();
-        due.run();
+        onDue.run();
         return true;
     }
 
     /** Up to where a consumer may read that otherwise might up to {@code limit}, which is committed. */
-    long within(long limit) {
+    long visibleLimit(long limit) {
         if (delayMs == 0) {
             return limit;
         }
-        if (visible > partition.replica().highWatermark()) { // An unclean election has cut the log.
+        if (visibleOffset > partition.replica().highWatermark()) { // An unclean election has cut the log.
             close();
-            visible = 0;
+            visibleOffset = 0;
         }
-        if (timer == null && !bringing && visible < limit) {
-            look();
+        if (timer == null && !prefetching && visibleOffset < limit) {
+            advance();
         }
-        return Math.min(limit, visible);
+        return Math.min(limit, visibleOffset);
     }
 
-    private void look() {
+    private void advance() {
         long committed = partition.replica().highWatermark();
-        long dueIfBefore = shard.wallClockMs() - delayMs;
-        used.run();
+        long cutoffMs = context.wallClockMs() - delayMs;
+        beforeRead.run();
         if (reader == null) {
-            reader = new Impatience();
+            reader = new NonBlockingReader();
         }
         try {
-            Optional<TimestampedOffset> young =
-                    reader.look(() -> partition.log().firstAppendedAfter(dueIfBefore, visible));
-            if (young.isEmpty() || young.get().offset() >= committed) {
-                visible = committed;
+            Optional<TimestampedOffset> firstNotDue =
+                    reader.tryRead(() -> partition.log().firstAppendedAfter(cutoffMs, visibleOffset));
+            if (firstNotDue.isEmpty() || firstNotDue.get().offset() >= committed) {
+                visibleOffset = committed;
             } else {
-                visible = young.get().offset();
-                long ageMs = shard.wallClockMs() - young.get().timestamp();
+                visibleOffset = firstNotDue.get().offset();
+                long ageMs = context.wallClockMs() - firstNotDue.get().timestamp();
                 // The wall clock may be set meanwhile.
-                lookAgainIn(Math.min(delayMs - Math.max(0, ageMs), TimeUnit.MINUTES.toMillis(1)));
+                recheckIn(Math.min(delayMs - Math.max(0, ageMs), TimeUnit.MINUTES.toMillis(1)));
             }
-        } catch (ColdRead cold) {
-            bringing = true;
-            shard.disk().bring(cold, () -> {
-                bringing = false;
-                due.run();
+        } catch (PageCacheMissException miss) {
+            prefetching = true;
+            context.disk().prefetch(miss, () -> {
+                prefetching = false;
+                onDue.run();
             });
         } catch (LogException e) {
-            shard.disk().logFailed(partition, e);
-            lookAgainIn(AGAIN_MS);
+            context.disk().logFailed(partition, e);
+            recheckIn(RETRY_MS);
         }
     }
 
-    private void lookAgainIn(long ms) {
-        timer = shard.loop()
+    private void recheckIn(long ms) {
+        timer = context.loop()
                 .schedule(
                         () -> {
                             timer = null;
-                            due.run();
+                            onDue.run();
                         },
                         TimeUnit.MILLISECONDS.toNanos(Math.max(STEP_MS, ms)));
     }

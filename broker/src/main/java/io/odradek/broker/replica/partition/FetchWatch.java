@@ -1,7 +1,7 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.log.io.ColdRead;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.shard.Shard;
 import java.util.List;
 import java.util.UUID;
@@ -17,10 +17,10 @@ public final class FetchWatch {
         Shard shard();
 
         /** Called on its shard, once for all the news of a turn of another. */
-        void news(List<News> news);
+        void onNotifications(List<Notification> notifications);
 
         /** Whether it is to hear that a leadership has ended even while it waits for no records. */
-        default boolean mindsRoles() {
+        default boolean wantsLeadershipChanges() {
             return false;
         }
     }
@@ -30,18 +30,18 @@ public final class FetchWatch {
      *
      * @param broker the follower; -1 for a consumer
      * @param brokerEpoch of the follower's registration
-     * @param bornNanos when the session began
+     * @param createdNanos when the session began
      * @param rack a consumer's, empty when it names none; null when only the leader may serve it
      * @param readsCommitted whether it waits until transactions are decided
-     * @param knowsMarkers whether the markers of transactions mean anything to it: since 0.11
+     * @param supportsMarkers whether the markers of transactions mean anything to it: since 0.11
      */
-    public record Fetcher(
+    public record FetcherInfo(
             int broker,
             long brokerEpoch,
-            long bornNanos,
+            long createdNanos,
             @Nullable String rack,
             boolean readsCommitted,
-            boolean knowsMarkers) {}
+            boolean supportsMarkers) {}
 
     /**
      * What a session wants read.
@@ -50,11 +50,11 @@ public final class FetchWatch {
      * @param lastFetchedEpoch the epoch of its last record, -1 when it does not say
      * @param flushed how far a follower's disk has come, -1 when it does not say
      * @param bytesMax 0 to learn the offsets only
-     * @param anyway whether the first batch is sent even when it is larger than {@code bytesMax}
+     * @param minOneBatch whether the first batch is sent even when it is larger than {@code bytesMax}
      * @param keepWatching whether to watch on even when records were found, because they may be too
      *     few
      */
-    public record Order(
+    public record ReadRequest(
             FetchWatch watch,
             Kind kind,
             long offset,
@@ -62,12 +62,12 @@ public final class FetchWatch {
             int lastFetchedEpoch,
             long flushed,
             int bytesMax,
-            boolean anyway,
+            boolean minOneBatch,
             boolean keepWatching) {
 
         /** The same with at most so many bytes. */
-        public Order within(int budget, boolean firstAnyway) {
-            return new Order(
+        public ReadRequest limitedTo(int budget, boolean atLeastOneBatch) {
+            return new ReadRequest(
                     watch,
                     kind,
                     offset,
@@ -75,7 +75,7 @@ public final class FetchWatch {
                     lastFetchedEpoch,
                     flushed,
                     Math.min(bytesMax, budget),
-                    firstAnyway,
+                    atLeastOneBatch,
                     keepWatching);
         }
 
@@ -90,7 +90,7 @@ public final class FetchWatch {
     }
 
     /** Something happened in a watched partition since it was last read. */
-    public sealed interface News {
+    public sealed interface Notification {
         FetchWatch watch();
 
         /**
@@ -99,21 +99,21 @@ public final class FetchWatch {
          * @param read what there is to read, where the subscriber lives on another shard and would
          *     have to ask; whoever takes it closes its slice
          */
-        record ToRead(FetchWatch watch, @Nullable PartitionRead read) implements News {}
+        record Readable(FetchWatch watch, @Nullable PartitionReadResult read) implements Notification {}
 
         /**
          * What a follower should know at once though no records tell it: its log is to start later,
          * or it may serve more to consumers.
          */
-        record Offsets(FetchWatch watch, int leaderEpoch, long highWatermark, long logStartOffset) implements News {}
+        record OffsetsChanged(FetchWatch watch, int leaderEpoch, long highWatermark, long logStartOffset) implements Notification {}
 
         /** Every replica has compacted up to {@code offset}. */
-        record Compacted(FetchWatch watch, int leaderEpoch, long offset) implements News {}
+        record Compacted(FetchWatch watch, int leaderEpoch, long offset) implements Notification {}
     }
 
     /** The replica that is watched. Confined to its shard. */
-    interface Host {
-        PartitionRead read(Order order) throws ColdRead;
+    interface WatchedReplica {
+        PartitionReadResult read(ReadRequest request) throws PageCacheMissException;
 
         /** How far a follower has come, told between orders. */
         void progress(FetchWatch watch, int leaderEpoch, long logEnd, long flushed);
@@ -124,33 +124,33 @@ public final class FetchWatch {
     private final Subscriber subscriber;
     private final UUID topicId;
     private final int partition;
-    private final Fetcher fetcher;
+    private final FetcherInfo fetcher;
     private final Object name;
 
     // Confined to the partition's shard from here on.
     @Nullable
-    Host host;
+    WatchedReplica watchedReplica;
 
     @Nullable
-    Order armedWith;
+    ReadRequest armedWith;
 
-    long toldWatermark = -1;
+    long sentWatermark = -1;
 
     /** There is something to read, but not before the leader's quota allows. */
-    boolean held;
+    boolean throttled;
 
     /** There is something to read, and an I/O thread brings it. */
-    boolean bringing;
+    boolean prefetching;
 
     /** The session may hold a read that was made before its client asked for it. */
     boolean readAhead;
 
-    private @Nullable Impatience impatience;
+    private @Nullable NonBlockingReader reader;
 
     /**
      * @param name what the subscriber knows the partition by
      */
-    public FetchWatch(Subscriber subscriber, Fetcher fetcher, UUID topicId, int partition, Object name) {
+    public FetchWatch(Subscriber subscriber, FetcherInfo fetcher, UUID topicId, int partition, Object name) {
         this.subscriber = subscriber;
         this.fetcher = fetcher;
         this.topicId = topicId;
@@ -163,11 +163,11 @@ public final class FetchWatch {
     }
 
     /** Watches of idle partitions need none. */
-    Impatience impatience() {
-        if (impatience == null) {
-            impatience = new Impatience();
+    NonBlockingReader reader() {
+        if (reader == null) {
+            reader = new NonBlockingReader();
         }
-        return impatience;
+        return reader;
     }
 
     public UUID topicId() {
@@ -186,8 +186,8 @@ public final class FetchWatch {
         return fetcher.broker() >= 0;
     }
 
-    boolean knowsMarkers() {
-        return fetcher.knowsMarkers();
+    boolean supportsMarkers() {
+        return fetcher.supportsMarkers();
     }
 
     boolean readsCommitted() {
@@ -201,7 +201,7 @@ public final class FetchWatch {
     /** Whether it is of a later process of the same follower, or of a session that began later. */
     boolean isNewerThan(FetchWatch other) {
         return brokerEpoch() == other.brokerEpoch()
-                ? fetcher.bornNanos() - other.fetcher.bornNanos() > 0
+                ? fetcher.createdNanos() - other.fetcher.createdNanos() > 0
                 : brokerEpoch() > other.brokerEpoch();
     }
 
@@ -216,15 +216,15 @@ public final class FetchWatch {
 
     /** Tells the replica, while it is there, how far the follower has come. */
     public void progress(int leaderEpoch, long logEnd, long flushed) {
-        if (host != null) {
-            host.progress(this, leaderEpoch, logEnd, flushed);
+        if (watchedReplica != null) {
+            watchedReplica.progress(this, leaderEpoch, logEnd, flushed);
         }
     }
 
     /** Nobody watches any more. */
-    public void end() {
-        if (host != null) {
-            host.detach(this);
+    public void close() {
+        if (watchedReplica != null) {
+            watchedReplica.detach(this);
         }
     }
 }

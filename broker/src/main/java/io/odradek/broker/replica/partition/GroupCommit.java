@@ -10,26 +10,26 @@ import org.jspecify.annotations.Nullable;
  * Confined to its shard.
  */
 final class GroupCommit {
-    private final ShardMember host;
+    private final ManagedReplica host;
     private final PartitionAccess partition;
     private final PartitionLog log;
-    private final Upkeep upkeep;
-    private final ShardDisk disk;
-    private final Runnable flushed;
-    private boolean again;
+    private final ShardMaintenance maintenance;
+    private final ShardIoScheduler disk;
+    private final Runnable onFlushed;
+    private boolean flushAgain;
     private boolean checkpointDue;
     private @Nullable Runnable whenIdle;
 
     /**
-     * @param flushed told each time that more is on the disk
+     * @param onFlushed told each time that more is on the disk
      */
-    GroupCommit(ShardMember host, PartitionAccess partition, Upkeep upkeep, ShardDisk disk, Runnable flushed) {
+    GroupCommit(ManagedReplica host, PartitionAccess partition, ShardMaintenance maintenance, ShardIoScheduler disk, Runnable onFlushed) {
         this.host = host;
         this.partition = partition;
         this.log = partition.log();
-        this.upkeep = upkeep;
+        this.maintenance = maintenance;
         this.disk = disk;
-        this.flushed = flushed;
+        this.onFlushed = onFlushed;
     }
 
     void flush() {
@@ -37,54 +37,54 @@ final class GroupCommit {
             return;
         }
         if (log.isFlushing()) {
-            again = true;
+            flushAgain = true;
             return;
         }
-        again = false;
-        upkeep.files().used(host);
+        flushAgain = false;
+        maintenance.files().touch(host);
         try {
             FlushTask task = checkpointDue ? log.beginCheckpoint() : log.beginFlush();
             checkpointDue = false;
-            disk.flush(task, this::ended);
+            disk.flush(task, this::onFlushDone);
         } catch (LogException e) {
-            failed(e);
+            onFlushFailed(e);
         }
     }
 
     /** The disk has done, or refused, what it was given. */
-    private void ended(FlushTask task) {
-        upkeep.checkpoints().flushed(host);
+    private void onFlushDone(FlushTask task) {
+        maintenance.checkpoints().flushed(host);
         long recoveryPoint = log.recoveryPoint();
         try {
             log.completeFlush(task);
         } catch (LogException e) {
-            failed(e);
-            idle();
+            onFlushFailed(e);
+            runIdleCallback();
             return;
         }
-        if (idle()) {
+        if (runIdleCallback()) {
             return;
         }
-        upkeep.files().flushed();
+        maintenance.files().flushed();
         if (log.recoveryPoint() != recoveryPoint) {
-            upkeep.checkpoints().queue(host);
+            maintenance.checkpoints().queue(host);
         }
-        flushed.run();
-        if (again) {
+        onFlushed.run();
+        if (flushAgain) {
             flush();
         }
     }
 
     /** Whoever waits for this flush has nobody else to ask for another. */
-    private void failed(LogException e) {
+    private void onFlushFailed(LogException e) {
         disk.logFailed(partition, e);
         if (e.isTransient()) {
-            disk.tryLater(host::flush);
+            disk.retryLater(host::flush);
         }
     }
 
     /** True when all that was left to do was to wait for it. */
-    private boolean idle() {
+    private boolean runIdleCallback() {
         Runnable next = whenIdle;
         whenIdle = null;
         if (next != null) {
@@ -101,12 +101,12 @@ final class GroupCommit {
         }
     }
 
-    /** Runs {@code last} once no flush is under way; there must be none after it. */
-    void whenIdle(Runnable last) {
+    /** Runs {@code callback} once no flush is under way; there must be none after it. */
+    void whenIdle(Runnable callback) {
         if (log.isFlushing()) {
-            whenIdle = last;
+            whenIdle = callback;
         } else {
-            last.run();
+            callback.run();
         }
     }
 }

@@ -3,7 +3,7 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
-import io.odradek.broker.replica.rules.IsrAnswer;
+import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
@@ -14,8 +14,8 @@ import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;
-import io.odradek.log.io.ColdRead;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
@@ -33,110 +33,110 @@ import org.jspecify.annotations.Nullable;
  * One replica with its log: drives the rules, answers who waits, flushes in groups. Confined to its
  * shard.
  */
-public final class HostedPartition extends ShardMember implements FetchWatch.Host {
+public final class HostedPartition extends ManagedReplica implements FetchWatch.WatchedReplica {
     /**
      * What the replicas of a shard share in serving clients and each other.
      *
-     * @param throttle for what is sent to throttled replicas
+     * @param setThrottled for what is sent to throttled replicas
      * @param traffic where what is written and read is counted
      * @param leaderships who keeps state in partitions, by topic
      * @param transactions asked before a transaction's first records are taken
-     * @param progressed told when log or disk have come further, for the leader to hear
+     * @param onProgress told when log or disk have come further, for the leader to hear
      * @param verify checks and repairs the segment of an offset
      */
-    public record Shared(
-            Newcomers newcomers,
+    public record SharedServices(
+            UnknownProducerGuard unknownProducers,
             HeapBudget producerBudget,
-            RecentWrites recentWrites,
-            ShardThrottle throttle,
+            RecentWriteWindow recentWriteWindow,
+            ShardThrottle setThrottled,
             ShardTraffic traffic,
             Map<String, LeadershipListener> leaderships,
-            IsrRequests isr,
-            TransactionCheck transactions,
-            Consumer<PartitionKey> progressed,
+            AlterPartitionManager isr,
+            TransactionVerifier transactions,
+            Consumer<PartitionKey> onProgress,
             TruncationGuard truncations,
-            DamageListener damage,
+            CorruptionListener corruptionListener,
             ObjLongConsumer<PartitionAccess> verify) {}
 
-    private final ShardTools shard;
-    private final Upkeep upkeep;
-    private final Shared shared;
+    private final ShardContext context;
+    private final ShardMaintenance maintenance;
+    private final SharedServices shared;
     private final PartitionAccess access;
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
     private final TopicTraffic traffic;
-    private final Acks acks;
+    private final PendingAcks acks;
     private final FlushSchedule flushes;
-    private final RecordDeletions deletions = new RecordDeletions();
-    private final Watches watches;
-    private final HotTail tail;
+    private final PendingDeleteRecords deletions = new PendingDeleteRecords();
+    private final PartitionFetchWatchers watches;
+    private final CachedTailEstimator tail;
     private final DeliveryDelay delay;
-    private final PartitionReads reads;
-    private final GroupCommit commits;
-    private final PartitionCleaning compaction;
-    private final PartitionTransactions transactions;
-    private final OwnLeadership leadership;
+    private final PartitionReader reads;
+    private final GroupCommit groupCommit;
+    private final PartitionCleaner compaction;
+    private final TransactionVerificationGate transactions;
+    private final LeadershipNotifier leadership;
     private final ProducerLimit producers;
-    private long newsWatermark;
-    private long newsStable;
-    private long newsEnd;
-    private long leadersWatermark;
-    private long checkpointed = -1;
+    private long lastWatermark;
+    private long lastStableOffset;
+    private long lastLogEnd;
+    private long leaderHighWatermark;
+    private long checkpointedWatermark = -1;
     private boolean closed;
     private boolean followerThrottled;
     private boolean inSync;
-    private boolean retaining;
+    private boolean retentionPending;
     private boolean joinedLeader;
 
     public HostedPartition(
-            ShardTools shard,
-            Upkeep upkeep,
-            Shared shared,
+            ShardContext context,
+            ShardMaintenance maintenance,
+            SharedServices shared,
             PartitionKey key,
             String topic,
             PartitionLog log,
             long watermark) {
-        this.shard = shard;
-        this.upkeep = upkeep;
+        this.context = context;
+        this.maintenance = maintenance;
         this.shared = shared;
         this.key = key;
         this.log = log;
         this.producers = new ProducerLimit(shared.producerBudget(), log);
-        this.replica = new PartitionReplica(shard.rules(), shard.brokers(), new LogView(log), watermark);
+        this.replica = new PartitionReplica(context.rules(), context.brokers(), new ReplicaLogAdapter(log), watermark);
         this.access = new PartitionAccess(key, topic, replica, log);
-        log.whenUnusable(this::unusable);
-        this.traffic = shared.traffic().enter(topic);
-        this.flushes = new FlushSchedule(log, shard.loop(), this::flush);
-        this.acks = new Acks(replica, log, shard.durability(), flushes);
-        this.tail = new HotTail(shared.recentWrites());
-        this.watches = new Watches(
+        log.whenUnusable(this::onLogFailed);
+        this.traffic = shared.traffic().addPartition(topic);
+        this.flushes = new FlushSchedule(log, context.loop(), this::flush);
+        this.acks = new PendingAcks(replica, log, context.durability(), flushes);
+        this.tail = new CachedTailEstimator(shared.recentWriteWindow());
+        this.watches = new PartitionFetchWatchers(
                 this,
                 access,
-                shard.turn(),
-                shard.disk(),
-                shared.throttle(),
-                shard.rules().readsNearby());
+                context.iteration(),
+                context.disk(),
+                shared.setThrottled(),
+                context.rules().rackAwareReads());
         this.delay =
-                new DeliveryDelay(access, shard, this::used, () -> shard.turn().queueNews(this));
-        this.reads = new PartitionReads(
-                access, shard, shared.throttle(), traffic, watches, tail, delay, this::used, this::settle);
-        this.commits = new GroupCommit(this, access, upkeep, shard.disk(), this::flushed);
-        this.compaction = new PartitionCleaning(access, shard.loop(), shard.disk(), this::flush, this::compacted);
-        this.transactions = new PartitionTransactions(access, shard.loop(), shared.transactions());
-        this.leadership = new OwnLeadership(
+                new DeliveryDelay(access, context, this::touchFiles, () -> context.iteration().queueNotification(this));
+        this.reads = new PartitionReader(
+                access, context, shared.setThrottled(), traffic, watches, tail, delay, this::touchFiles, this::afterStateChange);
+        this.groupCommit = new GroupCommit(this, access, maintenance, context.disk(), this::onFlushed);
+        this.compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
+        this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
+        this.leadership = new LeadershipNotifier(
                 access,
                 shared.leaderships(),
-                this::appendOwn,
-                this::dropOwn,
+                this::appendInternal,
+                this::deleteInternalRecords,
                 transactions,
                 offset -> shared.verify().accept(access, offset));
     }
 
-    private void unusable(LogException cause) {
-        shard.disk().unusable(access, cause);
+    private void onLogFailed(LogException cause) {
+        context.disk().onLogUnusable(access, cause);
         if (cause.category() == LogException.Category.CORRUPT) {
-            shared.damage().unreadable(access);
+            shared.corruptionListener().unreadable(access);
         }
     }
 
@@ -157,7 +157,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         return log;
     }
 
-    public PartitionCleaning compaction() {
+    public PartitionCleaner compaction() {
         return compaction;
     }
 
@@ -172,35 +172,35 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     // ------------------------------------------------------------------ role
 
     public void apply(PartitionImage image, int minIsr) {
-        PartitionReplica.Change change = replica.apply(image, minIsr, shard.now());
-        if (change != PartitionReplica.Change.NONE) {
-            inSync = image.isr().contains(shard.rules().brokerId());
+        PartitionReplica.RoleChange roleChange = replica.apply(image, minIsr, context.now());
+        if (roleChange != PartitionReplica.RoleChange.NONE) {
+            inSync = image.isr().contains(context.rules().brokerId());
         }
-        if (change == PartitionReplica.Change.NEW_EPOCH) {
-            roleEnded();
+        if (roleChange == PartitionReplica.RoleChange.NEW_EPOCH) {
+            onRoleEnded();
             if (replica.isLeader()) {
-                if (shard.durability() == Durability.SYNC) {
+                if (context.durability() == Durability.SYNC) {
                     flush();
                 }
-                leadership.begins();
+                leadership.onBecomeLeader();
             }
         }
-        settle();
+        afterStateChange();
     }
 
-    private void roleEnded() {
-        leadersWatermark = 0;
-        leadership.ends();
-        transactions.roleEnded();
-        acks.roleEnded();
-        deletions.roleEnded();
+    private void onRoleEnded() {
+        leaderHighWatermark = 0;
+        leadership.onResign();
+        transactions.onRoleEnded();
+        acks.onRoleEnded();
+        deletions.onRoleEnded();
         watches.fireAll();
     }
 
     @Override
     public void tick() {
-        replica.tick(shard.now());
-        settle();
+        replica.tick(context.now());
+        afterStateChange();
     }
 
     @Override
@@ -208,41 +208,41 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         return replica.needsTicks();
     }
 
-    private void altered(IsrAnswer answer) {
-        replica.altered(answer, shard.now());
-        settle();
+    private void onAlterPartitionResult(AlterIsrResult result) {
+        replica.onAlterIsrResult(result, context.now());
+        afterStateChange();
     }
 
     /** After every step of the rules: does what follows from it. */
-    void settle() {
+    void afterStateChange() {
         producers.update();
-        acks.settle();
+        acks.completeCommitted();
         if (compaction.isEnabled() && replica.isLeader()) {
             cleanedByAll(log.cleanedTo());
         }
         if (!deletions.isEmpty() && replica.isLeader()) {
-            deletions.reached(replica.lowWatermark());
+            deletions.onLowWatermark(replica.lowWatermark());
         }
         @Nullable IsrProposal proposal = replica.takeProposal();
         if (proposal != null) {
-            shared.isr().propose(key, proposal, answer -> shard.loop().execute(() -> altered(answer)));
+            shared.isr().propose(key, proposal, result -> context.loop().execute(() -> onAlterPartitionResult(result)));
         }
-        if (replica.highWatermark() != newsWatermark || log.logEndOffset() != newsEnd) {
-            newsWatermark = replica.highWatermark();
-            newsStable = log.committed(newsWatermark);
-            newsEnd = log.logEndOffset();
+        if (replica.highWatermark() != lastWatermark || log.logEndOffset() != lastLogEnd) {
+            lastWatermark = replica.highWatermark();
+            lastStableOffset = log.committed(lastWatermark);
+            lastLogEnd = log.logEndOffset();
             if (!watches.isEmpty()) {
-                shard.turn().queueNews(this);
+                context.iteration().queueNotification(this);
             }
         }
-        if (newsWatermark != checkpointed) {
-            upkeep.checkpoints().queue(this);
+        if (lastWatermark != checkpointedWatermark) {
+            maintenance.checkpoints().queue(this);
         }
         if (!ticking && needsTicks()) {
-            upkeep.ticks().start(this);
+            maintenance.replicaTicker().start(this);
         }
-        leadership.settle();
-        if (watches.anyHeld()) {
+        leadership.onHighWatermark();
+        if (watches.anyThrottled()) {
             watches.release(watch -> !reads.isThrottled(watch));
         }
     }
@@ -250,11 +250,11 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     // ------------------------------------------------------------------ throttles (KIP-73)
 
     /** Whether this replica's part in either quota is throttled, as the topic's configs say. */
-    public void throttle(ThrottledReplicas asLeader, ThrottledReplicas asFollower) {
-        int self = shard.rules().brokerId();
-        reads.throttle(asLeader.covers(key.partition(), self));
+    public void setThrottled(ThrottledReplicas asLeader, ThrottledReplicas asFollower) {
+        int self = context.rules().brokerId();
+        reads.setThrottled(asLeader.covers(key.partition(), self));
         followerThrottled = asFollower.covers(key.partition(), self);
-        settle();
+        afterStateChange();
     }
 
     /** Whether what is fetched counts against the quota, where there is one. */
@@ -265,13 +265,13 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     // ------------------------------------------------------------------ produce
 
     /** Returns false while the records are still needed: that they are not is told later. */
-    public boolean append(AppendBatch batch, AppendBatch.Item item) {
-        if (!mayWrite(batch, item)) {
+    public boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        if (!checkWritable(batch, item)) {
             return true;
         }
-        if (transactions.concern(item.records())) {
+        if (transactions.needsVerification(item.records())) {
             return transactions.admit(batch, item, () -> {
-                if (mayWrite(batch, item)) {
+                if (checkWritable(batch, item)) {
                     writeInOrder(batch, item);
                 }
             });
@@ -280,123 +280,123 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         return true;
     }
 
-    private boolean mayWrite(AppendBatch batch, AppendBatch.Item item) {
-        ErrorCode gate = replica.appendGate(batch.acks() == -1);
-        if (gate != ErrorCode.NONE) {
-            traffic.refused(gate, item.records().remaining());
-            shared.newcomers().refused(key, item.records(), log::lastSequence);
-            batch.answer(item.index(), refusal(gate));
+    private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        ErrorCode error = replica.checkAppend(batch.acks() == -1);
+        if (error != ErrorCode.NONE) {
+            traffic.rejected(error, item.records().remaining());
+            shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
+            batch.complete(item.index(), errorResult(error));
         }
-        return gate == ErrorCode.NONE;
+        return error == ErrorCode.NONE;
     }
 
     /** Not before what belongs before it, and what waited for admission with it is written. */
-    private void writeInOrder(AppendBatch batch, AppendBatch.Item item) {
+    private void writeInOrder(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         if (!producers.admits(item.records())) {
             String message = shared.producerBudget().refuse("a new producer id in " + topic() + "-" + key.partition());
-            traffic.refused(ErrorCode.POLICY_VIOLATION, item.records().remaining());
-            batch.answer(
+            traffic.rejected(ErrorCode.POLICY_VIOLATION, item.records().remaining());
+            batch.complete(
                     item.index(),
-                    AppendAnswer.refused(ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
-        } else if (shared.newcomers().defers(key, item.records(), log::lastSequence)) {
-            batch.answer(item.index(), refusal(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+                    PartitionAppendResult.failed(ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
+        } else if (shared.unknownProducers().mustRetry(key, item.records(), log::lastSequence)) {
+            batch.complete(item.index(), errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         } else {
             write(batch, item);
         }
     }
 
-    private void write(AppendBatch batch, AppendBatch.Item item) {
+    private void write(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         try {
-            switch (log.appendAsLeader(item.records(), replica.leaderEpoch(), shard.wallClockMs())) {
-                case AppendOutcome.Appended done -> {
+            switch (log.appendAsLeader(item.records(), replica.leaderEpoch(), context.wallClockMs())) {
+                case AppendOutcome.Appended appended -> {
                     traffic.written(
-                            done.lastOffset() - done.firstOffset() + 1,
+                            appended.lastOffset() - appended.firstOffset() + 1,
                             item.records().remaining());
-                    grew(done.firstOffset(), item.records().remaining());
-                    acks.await(batch, item.index(), done.firstOffset(), done.lastOffset(), done.logAppendTimeMs());
+                    onLeaderAppend(appended.firstOffset(), item.records().remaining());
+                    acks.await(batch, item.index(), appended.firstOffset(), appended.lastOffset(), appended.logAppendTimeMs());
                 }
                 case AppendOutcome.Duplicate(long first, long last, long timeMs) ->
                     acks.await(batch, item.index(), first, last, timeMs);
                 case AppendOutcome.Rejected rejected
                 when rejected.reason() == RejectReason.OUT_OF_ORDER_SEQUENCE
-                        && !shard.brokers().countOnThisOne() -> {
+                        && !context.brokers().hasLease() -> {
                     // The missing batches may be on a newer leader, and a sequence gap is fatal to some clients.
-                    traffic.refused(
+                    traffic.rejected(
                             ErrorCode.NOT_LEADER_OR_FOLLOWER, item.records().remaining());
-                    batch.answer(item.index(), AppendAnswer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
+                    batch.complete(item.index(), PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
                 }
                 case AppendOutcome.Rejected rejected -> {
-                    traffic.refused(
-                            Rejections.code(rejected.reason()), item.records().remaining());
-                    batch.answer(
-                            item.index(), AppendAnswer.rejected(rejected, replica.leader(), replica.leaderEpoch()));
+                    traffic.rejected(
+                            AppendErrorCodes.code(rejected.reason()), item.records().remaining());
+                    batch.complete(
+                            item.index(), PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
                 }
             }
         } catch (LogException e) {
-            traffic.refused(ErrorCode.KAFKA_STORAGE_ERROR, item.records().remaining());
-            batch.answer(item.index(), refusal(ErrorCode.KAFKA_STORAGE_ERROR));
-            shard.disk().logFailed(access, e);
+            traffic.rejected(ErrorCode.KAFKA_STORAGE_ERROR, item.records().remaining());
+            batch.complete(item.index(), errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
+            context.disk().logFailed(access, e);
         }
     }
 
     /** Writes the marker that ends a transaction here; answered as with acks=all. */
-    public void mark(EndMarker marker, AppendBatch batch, int index) {
-        ErrorCode gate = replica.appendGate(true);
-        if (gate == ErrorCode.NONE && marker.leaderEpoch() >= 0 && marker.leaderEpoch() != replica.leaderEpoch()) {
-            gate = ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    public void writeMarker(TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
+        ErrorCode error = replica.checkAppend(true);
+        if (error == ErrorCode.NONE && marker.leaderEpoch() >= 0 && marker.leaderEpoch() != replica.leaderEpoch()) {
+            error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        if (gate != ErrorCode.NONE || transactions.isLate(marker)) {
-            batch.answer(index, refusal(gate));
+        if (error != ErrorCode.NONE || transactions.isLate(marker)) {
+            batch.complete(index, errorResult(error));
             return;
         }
-        leadership.marking();
+        leadership.beforeMarker();
         try {
             AppendOutcome outcome = log.appendMarker(
                     marker.producerId(),
                     marker.producerEpoch(),
                     new TransactionMarker(marker.commit(), marker.coordinatorEpoch()),
                     replica.leaderEpoch(),
-                    shard.wallClockMs());
-            if (outcome instanceof AppendOutcome.Appended done) {
-                transactions.ended(marker.producerId());
-                grew(done.firstOffset(), TransactionMarker.BATCH_BYTES);
-                leadership.marked(marker.producerId(), marker.commit());
-                acks.await(batch, index, done.firstOffset(), done.lastOffset(), -1);
+                    context.wallClockMs());
+            if (outcome instanceof AppendOutcome.Appended appended) {
+                transactions.onMarker(marker.producerId());
+                onLeaderAppend(appended.firstOffset(), TransactionMarker.BATCH_BYTES);
+                leadership.afterMarker(marker.producerId(), marker.commit());
+                acks.await(batch, index, appended.firstOffset(), appended.lastOffset(), -1);
             } else if (outcome instanceof AppendOutcome.Rejected rejected) {
-                batch.answer(index, AppendAnswer.rejected(rejected, replica.leader(), replica.leaderEpoch()));
+                batch.complete(index, PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
             }
         } catch (LogException e) {
-            batch.answer(index, refusal(ErrorCode.KAFKA_STORAGE_ERROR));
-            shard.disk().logFailed(access, e);
+            batch.complete(index, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
+            context.disk().logFailed(access, e);
         }
     }
 
-    private void used() {
-        upkeep.files().used(this);
+    private void touchFiles() {
+        maintenance.files().touch(this);
     }
 
     /** The leader's log grew. */
-    private void grew(long from, int bytes) {
-        used();
-        long now = shard.now();
-        tail.grew(from, bytes, now);
+    private void onLeaderAppend(long from, int bytes) {
+        touchFiles();
+        long now = context.now();
+        tail.onAppend(from, bytes, now);
         replica.logChanged(now);
-        settle();
-        flushWithTurn();
+        afterStateChange();
+        scheduleFlush();
     }
 
     /** Where answers wait for the disk, what a turn has appended is flushed at its end. */
-    private void flushWithTurn() {
-        if (shard.durability() == Durability.SYNC || flushes.appended()) {
-            shard.turn().queueFlush(this);
+    private void scheduleFlush() {
+        if (context.durability() == Durability.SYNC || flushes.appended()) {
+            context.iteration().queueFlush(this);
         }
     }
 
     /** Sets {@code flush.messages} and {@code flush.ms}. The sync policy flushes every append anyway. */
-    public void flushEvery(long messages, long intervalMs) {
-        if (shard.durability() == Durability.PAGE_CACHE) {
+    public void setFlushIntervals(long messages, long intervalMs) {
+        if (context.durability() == Durability.PAGE_CACHE) {
             flushes.configure(messages, intervalMs);
-            flushWithTurn();
+            scheduleFlush();
         }
     }
 
@@ -406,50 +406,50 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     }
 
     /** Appends what this broker itself keeps in the partition. */
-    private AppendOutcome appendOwn(ByteBuffer batch, int bytesMax) throws LogException {
+    private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
         try {
-            AppendOutcome outcome = log.appendOwn(batch, replica.leaderEpoch(), shard.wallClockMs(), bytesMax);
-            if (outcome instanceof AppendOutcome.Appended done) {
-                grew(done.firstOffset(), batch.remaining());
+            AppendOutcome outcome = log.appendOwn(batch, replica.leaderEpoch(), context.wallClockMs(), bytesMax);
+            if (outcome instanceof AppendOutcome.Appended appended) {
+                onLeaderAppend(appended.firstOffset(), batch.remaining());
             }
             return outcome;
         } catch (LogException e) {
-            shard.disk().logFailed(access, e);
+            context.disk().logFailed(access, e);
             throw e;
         }
     }
 
-    private void dropOwn(long before) {
-        shard.loop().execute(() -> {
+    private void deleteInternalRecords(long before) {
+        context.loop().execute(() -> {
             if (!closed) {
                 deleteRecords(before, 0, (_, _, _) -> {});
             }
         });
     }
 
-    private AppendAnswer refusal(ErrorCode error) {
+    private PartitionAppendResult errorResult(ErrorCode error) {
         @Nullable
         String message = error == ErrorCode.NOT_ENOUGH_REPLICAS
                 ? "The in-sync replicas " + replica.isr() + " are fewer than min.insync.replicas."
                 : null;
-        return AppendAnswer.refused(error, message, replica.leader(), replica.leaderEpoch());
+        return PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
     }
 
     // ------------------------------------------------------------------ fetch
 
     @Override
-    public PartitionRead read(FetchWatch.Order order) throws ColdRead {
-        return reads.read(order);
+    public PartitionReadResult read(FetchWatch.ReadRequest request) throws PageCacheMissException {
+        return reads.read(request);
     }
 
-    /** See {@link PartitionReads#between}. */
-    public PartitionRead readBetween(
-            int leaderEpoch, long first, long last, int bytesMax, boolean anyway, Impatience reader) throws ColdRead {
-        return reads.between(leaderEpoch, first, last, bytesMax, anyway, reader);
+    /** See {@link PartitionReader#readBetween}. */
+    public PartitionReadResult readBetween(
+            int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader) throws PageCacheMissException {
+        return reads.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader);
     }
 
     /** How long after its append consumers see a record. */
-    public void delay(long delayMs) {
+    public void setDeliveryDelay(long delayMs) {
         if (delay.set(delayMs)) {
             watches.invalidateReadAhead();
         }
@@ -461,23 +461,23 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     }
 
     @Override
-    void tellNews() {
-        watches.tellNews(newsEnd, newsWatermark, newsStable, delay);
+    void notifyWatchers() {
+        watches.notifyNewData(lastLogEnd, lastWatermark, lastStableOffset, delay);
     }
 
     @Override
     public void progress(FetchWatch watch, int leaderEpoch, long logEnd, long flushed) {
-        if (watch.host == this
+        if (watch.watchedReplica == this
                 && replica.followerProgress(
-                        watch.follower(), watch.brokerEpoch(), leaderEpoch, logEnd, flushed, shard.now())) {
-            settle();
+                        watch.follower(), watch.brokerEpoch(), leaderEpoch, logEnd, flushed, context.now())) {
+            afterStateChange();
         }
     }
 
     public void followerLogStart(FetchWatch watch, int requestEpoch, long offset) {
         replica.followerLogStart(watch.follower(), watch.brokerEpoch(), requestEpoch, offset);
         if (!deletions.isEmpty()) {
-            settle();
+            afterStateChange();
         }
     }
 
@@ -488,10 +488,10 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
      *
      * @param before -1 for all that is committed
      */
-    public void deleteRecords(long before, int index, DeletionSink sink) {
-        ErrorCode gate = replica.leaderGate(-1);
-        if (gate != ErrorCode.NONE) {
-            sink.deleted(index, gate, -1);
+    public void deleteRecords(long before, int index, DeleteRecordsSink sink) {
+        ErrorCode error = replica.checkLeader(-1);
+        if (error != ErrorCode.NONE) {
+            sink.deleted(index, error, -1);
             return;
         }
         long start = before == -1 ? replica.highWatermark() : before;
@@ -503,11 +503,11 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
             advanceLogStart(start);
         } catch (LogException e) {
             sink.deleted(index, ErrorCode.KAFKA_STORAGE_ERROR, -1);
-            shard.disk().logFailed(access, e);
+            context.disk().logFailed(access, e);
             return;
         }
         deletions.add(start, index, sink);
-        settle();
+        afterStateChange();
     }
 
     /**
@@ -516,15 +516,15 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
      *
      * @param retention asked again after a wait for the disk, for the topic may have changed it
      */
-    public void retain(Supplier<Retention> retention) {
-        if (!retaining) {
-            retain(retention, new Impatience());
+    public void enforceRetention(Supplier<Retention> retention) {
+        if (!retentionPending) {
+            enforceRetention(retention, new NonBlockingReader());
         }
     }
 
-    private void retain(Supplier<Retention> asked, Impatience reader) {
-        retaining = false;
-        Retention retention = asked.get();
+    private void enforceRetention(Supplier<Retention> retentionSupplier, NonBlockingReader reader) {
+        retentionPending = false;
+        Retention retention = retentionSupplier.get();
         if (closed || !replica.isLeader() || retention.isForever()) {
             return;
         }
@@ -532,23 +532,23 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
             long start = log.logStartOffset();
             // A cluster that has never had a share group does not pay for reading every expired segment.
             boolean thorough =
-                    shard.brokers().image().topic(CoordinatorTopics.SHARES).isPresent();
-            advanceLogStart(reader.look(
-                    () -> log.startUnder(retention, replica.highWatermark(), shard.wallClockMs(), thorough)));
+                    context.brokers().image().topic(CoordinatorTopics.SHARES).isPresent();
+            advanceLogStart(reader.tryRead(
+                    () -> log.retentionStartOffset(retention, replica.highWatermark(), context.wallClockMs(), thorough)));
             if (log.logStartOffset() > start) {
-                ReplicaReports.retained(access, start);
+                ReplicaEventLogger.retentionDeleted(access, start);
             }
-        } catch (ColdRead cold) {
-            retaining = true;
-            shard.disk().bringInTurn(cold, () -> retain(asked, reader));
+        } catch (PageCacheMissException miss) {
+            retentionPending = true;
+            context.disk().prefetchSerially(miss, () -> enforceRetention(retentionSupplier, reader));
         } catch (LogException e) {
-            shard.disk().logFailed(access, e);
+            context.disk().logFailed(access, e);
         }
     }
 
     /** Forgets the producers that were idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
-        log.expireProducers(shard.wallClockMs());
+        log.expireProducers(context.wallClockMs());
         producers.update();
     }
 
@@ -556,11 +556,11 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         if (start <= log.logStartOffset()) {
             return;
         }
-        shard.disk().delete(access, log.advanceLogStart(start, shard.wallClockMs()));
-        upkeep.checkpoints().queue(this);
+        context.disk().delete(access, log.advanceLogStart(start, context.wallClockMs()));
+        maintenance.checkpoints().queue(this);
         watches.invalidateReadAhead();
         if (replica.isLeader()) {
-            watches.tellOffsets();
+            watches.notifyOffsets();
         }
     }
 
@@ -569,35 +569,35 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     /** What the leader sent. False when it does not fit, and the follower must start anew. */
     public boolean appendFromLeader(ByteBuffer batches) throws LogException {
         long endBefore = log.logEndOffset();
-        AppendOutcome outcome = log.appendAsFollower(batches, shard.wallClockMs());
+        AppendOutcome outcome = log.appendAsFollower(batches, context.wallClockMs());
         if (outcome instanceof AppendOutcome.Rejected(var reason, String message, var _)) {
-            ReplicaReports.rejectedFromLeader(access, reason, message);
+            ReplicaEventLogger.rejectedFromLeader(access, reason, message);
             return false;
         }
-        used();
+        touchFiles();
         if (!inSync) {
-            producers.catchingUp(shard.wallClockMs());
+            producers.catchingUp(context.wallClockMs());
         }
-        traffic.copied(batches.remaining());
-        long now = shard.now();
-        tail.grew(endBefore, batches.remaining(), now);
+        traffic.replicatedIn(batches.remaining());
+        long now = context.now();
+        tail.onAppend(endBefore, batches.remaining(), now);
         replica.logChanged(now);
-        flushWithTurn();
+        scheduleFlush();
         return true;
     }
 
     /** The leader's watermark and log start, told with or without records. */
-    public void leaderTold(int epoch, long highWatermark, long leaderLogStart) throws LogException {
-        if (!replica.leaderWatermark(epoch, highWatermark)) {
+    public void updateLeaderOffsets(int epoch, long highWatermark, long leaderLogStart) throws LogException {
+        if (!replica.updateLeaderWatermark(epoch, highWatermark)) {
             return;
         }
-        leadersWatermark = highWatermark;
+        leaderHighWatermark = highWatermark;
         if (leaderLogStart > log.logStartOffset()
                 && leaderLogStart <= Math.min(replica.highWatermark(), log.logEndOffset())) {
             advanceLogStart(leaderLogStart);
-            shared.progressed().accept(key);
+            shared.onProgress().accept(key);
         }
-        settle();
+        afterStateChange();
     }
 
     /**
@@ -607,11 +607,11 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
     public boolean truncate(EpochEnd leaderEnd) throws LogException {
         long before = log.logEndOffset();
         long target = replica.truncationTarget(leaderEnd);
-        TruncationGuard.Verdict verdict = shared.truncations().judge(access, leaderEnd, target);
-        if (verdict == TruncationGuard.Verdict.REFUSE) {
-            shared.damage().leaderLacksCommitted(access, leaderEnd.endOffset());
+        TruncationGuard.TruncationDecision truncationDecision = shared.truncations().decide(access, leaderEnd, target);
+        if (truncationDecision == TruncationGuard.TruncationDecision.REFUSE) {
+            shared.corruptionListener().leaderLacksCommitted(access, leaderEnd.endOffset());
         }
-        if (verdict != TruncationGuard.Verdict.TRUNCATE) {
+        if (truncationDecision != TruncationGuard.TruncationDecision.TRUNCATE) {
             return false;
         }
         if (!log.isReadyToTruncate(target)) {
@@ -621,8 +621,8 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         log.truncateTo(target);
         shared.truncations().forget(access);
         flush();
-        ReplicaReports.truncation(access, before, replica.truncated());
-        settle();
+        ReplicaEventLogger.truncation(access, before, replica.onTruncated());
+        afterStateChange();
         return log.logEndOffset() < before;
     }
 
@@ -632,7 +632,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
             log.integrity().confirm();
             flush();
         } catch (LogException e) {
-            shard.disk().logFailed(access, e);
+            context.disk().logFailed(access, e);
         }
     }
 
@@ -641,9 +641,9 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         long before = log.logEndOffset();
         log.truncateFullyAndStartAt(offset);
         flush();
-        ReplicaReports.restart(access, before, offset);
-        replica.truncated();
-        settle();
+        ReplicaEventLogger.restart(access, before, offset);
+        replica.onTruncated();
+        afterStateChange();
     }
 
     // ------------------------------------------------------------------ flush
@@ -660,33 +660,33 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         try {
             log.releaseHandles();
         } catch (LogException e) {
-            shard.disk().logFailed(access, e);
+            context.disk().logFailed(access, e);
         }
         return true;
     }
 
     @Override
     void flush() {
-        commits.flush();
+        groupCommit.flush();
     }
 
     @Override
     public boolean checkpoint() {
-        commits.checkpoint();
+        groupCommit.checkpoint();
         return log.isFlushing();
     }
 
     /** More of the log is on the disk. */
-    private void flushed() {
-        acks.flushed();
-        replica.logChanged(shard.now());
-        settle();
-        shared.progressed().accept(key);
+    private void onFlushed() {
+        acks.onFlushed();
+        replica.logChanged(context.now());
+        afterStateChange();
+        shared.onProgress().accept(key);
     }
 
     /** How it is now, for who watches. */
-    public ReplicaFigures figures() {
-        return new ReplicaFigures(
+    public ReplicaStats stats() {
+        return new ReplicaStats(
                 topic(),
                 key,
                 String.valueOf(log.directory()),
@@ -696,33 +696,33 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
                 log.logEndOffset(),
                 log.segmentCount(),
                 log.producerCount(),
-                newsWatermark - newsStable,
+                lastWatermark - lastStableOffset,
                 replica.isFollower()
-                        ? OptionalLong.of(Math.max(0, leadersWatermark - log.logEndOffset()))
+                        ? OptionalLong.of(Math.max(0, leaderHighWatermark - log.logEndOffset()))
                         : OptionalLong.empty(),
                 compaction.hasFailed());
     }
 
     /** What is written down of it as of now. */
-    public LogCheckpoint state() {
+    public LogCheckpoint checkpointState() {
         return LogCheckpoint.of(topic(), key.partition(), log, replica.highWatermark());
     }
 
     @Override
     LogCheckpoint takeCheckpoint() {
-        checkpointed = replica.highWatermark();
-        return state();
+        checkpointedWatermark = replica.highWatermark();
+        return checkpointState();
     }
 
     @Override
     public void changed() {
-        upkeep.compaction().changed(compaction);
+        maintenance.compaction().changed(compaction);
     }
 
-    private void compacted() {
-        upkeep.checkpoints().queue(this);
-        shared.progressed().accept(key);
-        settle();
+    private void onCompacted() {
+        maintenance.checkpoints().queue(this);
+        shared.onProgress().accept(key);
+        afterStateChange();
     }
 
     /** While the log is copied to another directory: the copy must not get a value and then miss its tombstone. */
@@ -733,7 +733,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
 
     public void followerCleanedTo(FetchWatch watch, int requestEpoch, long offset) {
         replica.followerCleanedTo(watch.follower(), watch.brokerEpoch(), requestEpoch, offset);
-        settle();
+        afterStateChange();
     }
 
     /** See {@link PartitionReplica#advanceCleanedByAll}. */
@@ -741,7 +741,7 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         if (replica.advanceCleanedByAll(offset)) {
             changed();
             if (replica.isLeader()) {
-                watches.tellCompacted();
+                watches.notifyCompacted();
             }
         }
     }
@@ -761,19 +761,19 @@ public final class HostedPartition extends ShardMember implements FetchWatch.Hos
         return closed;
     }
 
-    /** Ends all use; {@code then} runs once no flush and no compaction is under way. */
-    public void close(Runnable then) {
+    /** Ends all use; {@code callback} runs once no flush and no compaction is under way. */
+    public void close(Runnable callback) {
         if (!closed) {
-            shared.traffic().leave(topic());
+            shared.traffic().removePartition(topic());
         }
         closed = true;
         producers.close();
-        roleEnded();
+        onRoleEnded();
         watches.releaseAll();
         delay.close();
         flushes.cancel();
         shared.truncations().forget(access);
-        compaction.stopSoon();
-        commits.whenIdle(() -> compaction.stop(then));
+        compaction.requestStop();
+        groupCommit.whenIdle(() -> compaction.stop(callback));
     }
 }

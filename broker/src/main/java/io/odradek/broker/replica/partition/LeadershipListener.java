@@ -7,17 +7,17 @@ package io.odradek.broker.replica.partition;
  */
 public interface LeadershipListener {
     /** This broker leads the partition from now on, in a new leader epoch; its log is open. */
-    void begins(LedPartition partition);
+    void onBecomeLeader(LeaderPartition partition);
 
     /** The high watermark moved on. */
-    void committed(LedPartition partition);
+    void onHighWatermark(LeaderPartition partition);
 
     /** A marker that ends a transaction comes next: what was decided before it must be appended. */
-    void marking(LedPartition partition);
+    void beforeMarker(LeaderPartition partition);
 
     /** The marker is in the log, not committed yet. */
-    void marked(LedPartition partition, long producerId, boolean commit);
+    void afterMarker(LeaderPartition partition, long producerId, boolean commit);
 
     /** The leadership is over; the partition is not to be used any more. */
-    void ends(LedPartition partition);
+    void onResign(LeaderPartition partition);
 }

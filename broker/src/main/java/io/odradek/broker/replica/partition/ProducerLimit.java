@@ -1,6 +1,6 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.broker.limit.Demand;
+import io.odradek.broker.limit.AllocationKind;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
@@ -38,7 +38,7 @@ final class ProducerLimit {
 
     /** Whether the leader may append {@code records}. Only a producer id that is new to the partition is refused. */
     boolean admits(ByteBuffer records) {
-        if (budget.allows(charged < FEW_PRODUCERS ? Demand.GROWTH : Demand.NEW, PRODUCER_BYTES)
+        if (budget.allows(charged < FEW_PRODUCERS ? AllocationKind.GROWTH : AllocationKind.NEW, PRODUCER_BYTES)
                 || records.remaining() < BatchFormat.RECORDS) {
             return true;
         }
@@ -54,7 +54,7 @@ final class ProducerLimit {
      */
     void catchingUp(long nowMs) {
         update();
-        if (charged >= sweepAt && !budget.allows(Demand.NEW, PRODUCER_BYTES)) {
+        if (charged >= sweepAt && !budget.allows(AllocationKind.NEW, PRODUCER_BYTES)) {
             log.expireProducersByTimestamp(nowMs);
             update();
             sweepAt = charged + charged / 8 + 1;

@@ -9,26 +9,26 @@ public final class ShardTraffic {
     private final Map<String, TopicTraffic> topics = new HashMap<>();
 
     /** A partition of {@code topic} has come. */
-    TopicTraffic enter(String topic) {
+    TopicTraffic addPartition(String topic) {
         TopicTraffic traffic = topics.computeIfAbsent(topic, _ -> new TopicTraffic(all));
         traffic.partitions++;
         return traffic;
     }
 
     /** One has gone. */
-    void leave(String topic) {
+    void removePartition(String topic) {
         topics.computeIfPresent(topic, (_, traffic) -> --traffic.partitions == 0 ? null : traffic);
     }
 
     /** Of all topics, those that are gone, too. */
-    public TopicTraffic.Sums sums() {
-        return all.sums();
+    public TopicTraffic.Totals totals() {
+        return all.totals();
     }
 
     /** Of those that are here. */
-    public Map<String, TopicTraffic.Sums> byTopic() {
-        Map<String, TopicTraffic.Sums> found = new HashMap<>();
-        topics.forEach((topic, traffic) -> found.put(topic, traffic.sums()));
+    public Map<String, TopicTraffic.Totals> byTopic() {
+        Map<String, TopicTraffic.Totals> found = new HashMap<>();
+        topics.forEach((topic, traffic) -> found.put(topic, traffic.totals()));
         return found;
     }
 }

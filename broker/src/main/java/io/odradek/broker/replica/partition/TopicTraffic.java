@@ -14,39 +14,39 @@ public final class TopicTraffic {
      * @param messagesIn records that producers wrote
      * @param bytesIn their batches
      * @param bytesOut batches for consumers
-     * @param copiedIn batches fetched from leaders
-     * @param copiedOut batches for followers
+     * @param replicationBytesIn batches fetched from leaders
+     * @param replicationBytesOut batches for followers
      * @param writes tries to write a batch
      * @param failedWrites those that were refused
-     * @param faultyWrites of these, those that Apache Kafka calls failed: not for their leader, size, checksum or disk
+     * @param otherFailedWrites of these, those that Apache Kafka calls failed: not for their leader, size, checksum or disk
      * @param oversizedBytes batches that were refused as too large
      * @param fetches times a partition was read for a fetch
      * @param failedFetches those in which its log could not be read
      */
-    public record Sums(
+    public record Totals(
             long messagesIn,
             long bytesIn,
             long bytesOut,
-            long copiedIn,
-            long copiedOut,
+            long replicationBytesIn,
+            long replicationBytesOut,
             long writes,
             long failedWrites,
-            long faultyWrites,
+            long otherFailedWrites,
             long oversizedBytes,
             long fetches,
             long failedFetches) {
-        public static final Sums NONE = new Sums(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        public static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-        public Sums plus(Sums other) {
-            return new Sums(
+        public Totals plus(Totals other) {
+            return new Totals(
                     messagesIn + other.messagesIn,
                     bytesIn + other.bytesIn,
                     bytesOut + other.bytesOut,
-                    copiedIn + other.copiedIn,
-                    copiedOut + other.copiedOut,
+                    replicationBytesIn + other.replicationBytesIn,
+                    replicationBytesOut + other.replicationBytesOut,
                     writes + other.writes,
                     failedWrites + other.failedWrites,
-                    faultyWrites + other.faultyWrites,
+                    otherFailedWrites + other.otherFailedWrites,
                     oversizedBytes + other.oversizedBytes,
                     fetches + other.fetches,
                     failedFetches + other.failedFetches);
@@ -57,11 +57,11 @@ public final class TopicTraffic {
     private long messagesIn;
     private long bytesIn;
     private long bytesOut;
-    private long copiedIn;
-    private long copiedOut;
+    private long replicationBytesIn;
+    private long replicationBytesOut;
     private long writes;
     private long failedWrites;
-    private long faultyWrites;
+    private long otherFailedWrites;
     private long oversizedBytes;
     private long fetches;
     private long failedFetches;
@@ -85,16 +85,16 @@ public final class TopicTraffic {
         }
     }
 
-    void refused(ErrorCode why, int bytes) {
+    void rejected(ErrorCode reason, int bytes) {
         writes++;
         failedWrites++;
-        switch (why) {
+        switch (reason) {
             case MESSAGE_TOO_LARGE -> oversizedBytes += bytes;
             case NOT_LEADER_OR_FOLLOWER, RECORD_LIST_TOO_LARGE, CORRUPT_MESSAGE, KAFKA_STORAGE_ERROR -> {}
-            default -> faultyWrites++;
+            default -> otherFailedWrites++;
         }
         if (all != null) {
-            all.refused(why, bytes);
+            all.rejected(reason, bytes);
         }
     }
 
@@ -105,16 +105,16 @@ public final class TopicTraffic {
         }
     }
 
-    void unreadable() {
+    void fetchFailed() {
         failedFetches++;
         if (all != null) {
-            all.unreadable();
+            all.fetchFailed();
         }
     }
 
     void read(boolean byFollower, int bytes) {
         if (byFollower) {
-            copiedOut += bytes;
+            replicationBytesOut += bytes;
         } else {
             bytesOut += bytes;
         }
@@ -123,23 +123,23 @@ public final class TopicTraffic {
         }
     }
 
-    void copied(int bytes) {
-        copiedIn += bytes;
+    void replicatedIn(int bytes) {
+        replicationBytesIn += bytes;
         if (all != null) {
-            all.copied(bytes);
+            all.replicatedIn(bytes);
         }
     }
 
-    Sums sums() {
-        return new Sums(
+    Totals totals() {
+        return new Totals(
                 messagesIn,
                 bytesIn,
                 bytesOut,
-                copiedIn,
-                copiedOut,
+                replicationBytesIn,
+                replicationBytesOut,
                 writes,
                 failedWrites,
-                faultyWrites,
+                otherFailedWrites,
                 oversizedBytes,
                 fetches,
                 failedFetches);

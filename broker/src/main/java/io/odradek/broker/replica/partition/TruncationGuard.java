@@ -2,9 +2,9 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
-import io.odradek.log.io.ColdRead;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.Impatience;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.Quarantine;
@@ -23,38 +23,38 @@ import org.slf4j.LoggerFactory;
 public final class TruncationGuard {
     private static final Logger LOG = LoggerFactory.getLogger(TruncationGuard.class);
 
-    private final ShardTools shard;
+    private final ShardContext context;
     private final Disk disk;
     private final IntegrityStats stats;
-    private final Map<PartitionAccess, Copy> copies = new HashMap<>();
+    private final Map<PartitionAccess, QuarantineCopy> copies = new HashMap<>();
 
-    public TruncationGuard(ShardTools shard, Disk disk, IntegrityStats stats) {
-        this.shard = shard;
+    public TruncationGuard(ShardContext context, Disk disk, IntegrityStats stats) {
+        this.context = context;
         this.disk = disk;
         this.stats = stats;
     }
 
-    enum Verdict {
+    enum TruncationDecision {
         TRUNCATE,
         /** The records are being quarantined. */
         RETRY,
         REFUSE
     }
 
-    Verdict judge(PartitionAccess partition, EpochEnd leaderEnd, long target) {
+    TruncationDecision decide(PartitionAccess partition, EpochEnd leaderEnd, long target) {
         PartitionReplica replica = partition.replica();
         if (!replica.predatesUncleanElection()) {
-            return replica.leaderLacksCommitted(leaderEnd) ? Verdict.REFUSE : Verdict.TRUNCATE;
+            return replica.leaderLacksCommitted(leaderEnd) ? TruncationDecision.REFUSE : TruncationDecision.TRUNCATE;
         }
         // All of it: a follower's high watermark lags behind what was acknowledged.
         long from = Math.max(target, partition.log().logStartOffset());
-        @Nullable Copy copy = copies.get(partition);
-        if (copy == null || (copy.done && (from < copy.from || partition.log().logEndOffset() > copy.to))) {
-            copy = new Copy(partition, from);
-            copies.put(partition, copy);
-            copy.next(from);
+        @Nullable QuarantineCopy quarantineCopy = copies.get(partition);
+        if (quarantineCopy == null || (quarantineCopy.done && (from < quarantineCopy.from || partition.log().logEndOffset() > quarantineCopy.to))) {
+            quarantineCopy = new QuarantineCopy(partition, from);
+            copies.put(partition, quarantineCopy);
+            quarantineCopy.next(from);
         }
-        return copy.done ? Verdict.TRUNCATE : Verdict.RETRY;
+        return quarantineCopy.done ? TruncationDecision.TRUNCATE : TruncationDecision.RETRY;
     }
 
     /** The log was truncated or closed. */
@@ -63,15 +63,15 @@ public final class TruncationGuard {
     }
 
     /** Copies the end of a log, a segment at a time. */
-    private final class Copy {
+    private final class QuarantineCopy {
         final long from;
         final long to;
         boolean done;
         private final PartitionAccess partition;
-        private final Impatience reader = new Impatience();
+        private final NonBlockingReader reader = new NonBlockingReader();
         private volatile @Nullable Path directory;
 
-        Copy(PartitionAccess partition, long from) {
+        QuarantineCopy(PartitionAccess partition, long from) {
             this.partition = partition;
             this.from = from;
             this.to = partition.log().logEndOffset();
@@ -82,10 +82,10 @@ public final class TruncationGuard {
                 return;
             }
             try {
-                if (reader.look(() -> partition.log().read(offset, Integer.MAX_VALUE, to, true))
+                if (reader.tryRead(() -> partition.log().read(offset, Integer.MAX_VALUE, to, true))
                         instanceof LogSlice slice) {
-                    long nowMs = shard.wallClockMs();
-                    shard.disk().run(() -> save(slice, nowMs));
+                    long nowMs = context.wallClockMs();
+                    context.disk().run(() -> save(slice, nowMs));
                     return;
                 }
                 done = true;
@@ -98,8 +98,8 @@ public final class TruncationGuard {
                             partition.name(),
                             directory);
                 }
-            } catch (ColdRead cold) {
-                shard.disk().bring(cold, () -> next(offset));
+            } catch (PageCacheMissException miss) {
+                context.disk().prefetch(miss, () -> next(offset));
             } catch (LogException e) {
                 failed(e);
             }
@@ -113,10 +113,10 @@ public final class TruncationGuard {
                     directory = target;
                 }
                 Quarantine.save(disk, target, slice);
-                shard.loop().execute(() -> next(slice.nextOffset()));
+                context.loop().execute(() -> next(slice.nextOffset()));
             } catch (IOException e) {
-                shard.disk().failed(partition, e);
-                shard.loop().execute(() -> failed(e));
+                context.disk().failed(partition, e);
+                context.loop().execute(() -> failed(e));
             }
         }
 

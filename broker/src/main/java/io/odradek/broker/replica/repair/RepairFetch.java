@@ -25,28 +25,28 @@ final class RepairFetch implements PeerLink.Events {
     private static final int REPLICA_ID = -2;
 
     private static final int BYTES = 1 << 20;
-    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
     private final Shard shard;
     private final PartitionKey key;
     private final long offset;
-    private final Consumer<@Nullable ByteBuffer> then;
+    private final Consumer<@Nullable ByteBuffer> callback;
     private @Nullable PeerLink link;
     private Shard.@Nullable Timer timer;
-    private boolean over;
+    private boolean finished;
 
     /**
-     * @param then told once: a copy of the batches, or null when that broker does not give them
+     * @param callback told once: a copy of the batches, or null when that broker does not give them
      */
-    RepairFetch(Shard shard, PartitionKey key, long offset, Consumer<@Nullable ByteBuffer> then) {
+    RepairFetch(Shard shard, PartitionKey key, long offset, Consumer<@Nullable ByteBuffer> callback) {
         this.shard = shard;
         this.key = key;
         this.offset = offset;
-        this.then = then;
+        this.callback = callback;
     }
 
-    void begin(PeerTransport peers, String host, int port) {
-        timer = shard.schedule(() -> end(null), PATIENCE_NANOS);
+    void start(PeerTransport peers, String host, int port) {
+        timer = shard.schedule(() -> finish(null), TIMEOUT_NANOS);
         link = peers.connect(host, port, shard, this);
     }
 
@@ -95,26 +95,26 @@ final class RepairFetch implements PeerLink.Events {
                         .flip();
             }
         }
-        end(copy);
+        finish(copy);
     }
 
     @Override
-    public void closed(String why) {
+    public void closed(String reason) {
         link = null;
-        end(null);
+        finish(null);
     }
 
-    private void end(@Nullable ByteBuffer records) {
-        if (over) {
+    private void finish(@Nullable ByteBuffer records) {
+        if (finished) {
             return;
         }
-        over = true;
+        finished = true;
         if (timer != null) {
             timer.cancel();
         }
         if (link != null) {
             link.close();
         }
-        then.accept(records);
+        callback.accept(records);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What a disk changed is found ({@code Scrubber}) and written anew from other replicas ({@code
- * Repairs}).
+ * What a disk changed is found ({@code LogScrubber}) and written anew from other replicas ({@code
+ * SegmentRepairer}).
  */
 @NullMarked
 package io.odradek.broker.replica.repair;

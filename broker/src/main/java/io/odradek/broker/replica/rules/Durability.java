@@ -10,7 +10,7 @@ public enum Durability {
     /**
      * How far a replica counts that has its log up to {@code logEnd}, on disk to {@code flushed}.
      */
-    public long counted(long logEnd, long flushed) {
+    public long durableOffset(long logEnd, long flushed) {
         return this == SYNC ? Math.min(logEnd, flushed) : logEnd;
     }
 }

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderReplica {
     /** After a refusal the controller's metadata or ours is behind; asking at once is no use. */
-    private static final long REFUSED_PAUSE_NANOS = 200_000_000;
+    private static final long REJECTION_BACKOFF_NANOS = 200_000_000;
 
-    private final ReplicaRules rules;
+    private final ReplicationPolicy rules;
     private final int leaderEpoch;
     private final long epochStart;
-    private final Brokers brokers;
+    private final IsrEligibility isrEligibility;
 
-    private List<Follower> followers = List.of();
+    private List<FollowerState> followers = List.of();
     private int isrSize;
     private int partitionEpoch;
     private int minIsr;
@@ -33,12 +33,12 @@ final class LeaderReplica {
     private long highWatermark;
     private @Nullable IsrProposal pending;
     private boolean pendingUnsent;
-    private boolean quiet;
-    private long quietUntil;
+    private boolean backingOff;
+    private long backoffUntil;
 
     LeaderReplica(
-            ReplicaRules rules,
-            Brokers brokers,
+            ReplicationPolicy rules,
+            IsrEligibility isrEligibility,
             PartitionImage image,
             int minIsr,
             long highWatermark,
@@ -48,18 +48,18 @@ final class LeaderReplica {
         this.flushed = log.flushedOffset();
         Invariants.check(highWatermark <= logEnd, "watermark above log", highWatermark, logEnd);
         this.rules = rules;
-        this.brokers = brokers;
+        this.isrEligibility = isrEligibility;
         this.leaderEpoch = image.leaderEpoch();
         this.epochStart = logEnd;
         this.highWatermark = highWatermark;
-        adopt(image, minIsr, now);
+        updateFollowers(image, minIsr, now);
     }
 
     int leaderEpoch() {
         return leaderEpoch;
     }
 
-    boolean isSettled() {
+    boolean hasNoPendingProposal() {
         return pending == null;
     }
 
@@ -80,7 +80,7 @@ final class LeaderReplica {
         return minIsr;
     }
 
-    boolean enoughInSync() {
+    boolean hasMinIsr() {
         return isrSize >= minIsr;
     }
 
@@ -89,22 +89,22 @@ final class LeaderReplica {
      * pause that runs out between two ticks still needs the second.
      */
     boolean needsTicks() {
-        return highWatermark < logEnd || quiet;
+        return highWatermark < logEnd || backingOff;
     }
 
     List<Integer> isr() {
         List<Integer> ids = new ArrayList<>();
         ids.add(rules.brokerId());
-        for (Follower follower : followers) {
-            if (follower.inIsr()) {
-                ids.add(follower.id());
+        for (FollowerState followerState : followers) {
+            if (followerState.inIsr()) {
+                ids.add(followerState.id());
             }
         }
         return ids;
     }
 
     /** A newer image of the same leader epoch, or a changed {@code min.insync.replicas}. */
-    void image(PartitionImage image, int newMinIsr, long now) {
+    void applyImage(PartitionImage image, int newMinIsr, long now) {
         Invariants.check(
                 image.leaderEpoch() == leaderEpoch,
                 "an image of another leader epoch",
@@ -112,29 +112,29 @@ final class LeaderReplica {
                 leaderEpoch);
         if (image.partitionEpoch() > partitionEpoch) {
             pending = null;
-            adopt(image, newMinIsr, now);
+            updateFollowers(image, newMinIsr, now);
         } else {
             minIsr = Math.min(newMinIsr, followers.size() + 1);
         }
-        settle(now);
+        reevaluate(now);
     }
 
-    private void adopt(PartitionImage image, int newMinIsr, long now) {
+    private void updateFollowers(PartitionImage image, int newMinIsr, long now) {
         Invariants.check(
                 image.isr().contains(rules.brokerId()),
                 "the in-sync set has its leader, broker",
                 rules.brokerId(),
                 image.leader());
-        List<Follower> kept = new ArrayList<>(image.replicas().size());
+        List<FollowerState> kept = new ArrayList<>(image.replicas().size());
         for (int id : image.replicas()) {
             if (id == rules.brokerId()) {
                 continue;
             }
-            @Nullable Follower known = follower(id);
+            @Nullable FollowerState known = followerState(id);
             boolean in = image.isr().contains(id);
             if (known == null) {
-                known = new Follower(id, in, in, logEnd, rules.lagMaxNanos(), now);
-                known.neverJoined(now, rules);
+                known = new FollowerState(id, in, in, logEnd, rules.lagMaxNanos(), now);
+                known.resetJoinBackoff(now, rules);
             }
             known.inIsr(in);
             kept.add(known);
@@ -145,10 +145,10 @@ final class LeaderReplica {
         minIsr = Math.min(newMinIsr, followers.size() + 1);
     }
 
-    private @Nullable Follower follower(int id) {
-        for (Follower follower : followers) {
-            if (follower.id() == id) {
-                return follower;
+    private @Nullable FollowerState followerState(int id) {
+        for (FollowerState followerState : followers) {
+            if (followerState.id() == id) {
+                return followerState;
             }
         }
         return null;
@@ -156,16 +156,16 @@ final class LeaderReplica {
 
     void appended(long newEnd, long now) {
         Invariants.check(newEnd >= logEnd, "a leader's log never shrinks", logEnd, newEnd);
-        for (Follower follower : followers) {
-            follower.leaderAppended(logEnd, newEnd, rules.durability(), now);
+        for (FollowerState followerState : followers) {
+            followerState.leaderAppended(logEnd, newEnd, rules.durability(), now);
         }
         logEnd = newEnd;
-        advance();
+        advanceHighWatermark();
     }
 
     void flushed(long offset) {
         flushed = Math.max(flushed, offset);
-        advance();
+        advanceHighWatermark();
     }
 
     /**
@@ -173,37 +173,37 @@ final class LeaderReplica {
      *
      * @return whether it is a follower and not a process that a newer one has replaced
      */
-    boolean compared(int id, long brokerEpoch, boolean prefix) {
-        @Nullable Follower follower = follower(id);
-        if (follower == null || follower.isOld(brokerEpoch)) {
+    boolean onLogCompared(int id, long brokerEpoch, boolean prefix) {
+        @Nullable FollowerState followerState = followerState(id);
+        if (followerState == null || followerState.isStaleEpoch(brokerEpoch)) {
             return false;
         }
         if (prefix) {
-            follower.joinsLog(brokerEpoch);
+            followerState.markLogMatches(brokerEpoch);
         } else {
-            follower.partsFromLog(brokerEpoch);
+            followerState.markDiverged(brokerEpoch);
         }
         return true;
     }
 
     /**
-     * A follower's log reaches {@code end}, its disk {@code onDisk}: believed once its log was
+     * A follower's log reaches {@code end}, its disk {@code flushedOffset}: believed once its log was
      * compared with this one, and only below this one's end.
      */
-    boolean progress(int id, long brokerEpoch, long end, long onDisk, long now) {
-        @Nullable Follower follower = follower(id);
-        if (follower == null || !follower.sharesLog(brokerEpoch) || end > logEnd) {
+    boolean progress(int id, long brokerEpoch, long end, long flushedOffset, long now) {
+        @Nullable FollowerState followerState = followerState(id);
+        if (followerState == null || !followerState.logMatches(brokerEpoch) || end > logEnd) {
             return false;
         }
-        follower.progress(end, onDisk, logEnd, rules.durability(), now);
-        settle(now);
+        followerState.progress(end, flushedOffset, logEnd, rules.durability(), now);
+        reevaluate(now);
         return true;
     }
 
     void followerLogStart(int id, long brokerEpoch, long offset) {
-        @Nullable Follower follower = follower(id);
-        if (follower != null && !follower.isOld(brokerEpoch)) {
-            follower.logStart(brokerEpoch, offset);
+        @Nullable FollowerState followerState = followerState(id);
+        if (followerState != null && !followerState.isStaleEpoch(brokerEpoch)) {
+            followerState.logStart(brokerEpoch, offset);
         }
     }
 
@@ -211,39 +211,39 @@ final class LeaderReplica {
      * @param ownStart where the leader's own log starts
      */
     long lowWatermark(long ownStart) {
-        long least = ownStart;
-        for (Follower follower : followers) {
-            if (follower.inIsr()) {
-                least = Math.min(least, follower.logStart());
+        long min = ownStart;
+        for (FollowerState followerState : followers) {
+            if (followerState.inIsr()) {
+                min = Math.min(min, followerState.logStart());
             }
         }
-        return least;
+        return min;
     }
 
     void followerCleanedTo(int id, long brokerEpoch, long offset) {
-        @Nullable Follower follower = follower(id);
-        if (follower != null && !follower.isOld(brokerEpoch)) {
-            follower.cleanedTo(offset);
+        @Nullable FollowerState followerState = followerState(id);
+        if (followerState != null && !followerState.isStaleEpoch(brokerEpoch)) {
+            followerState.cleanedTo(offset);
         }
     }
 
     long cleanedByAll(long ownCleanedTo) {
-        long least = ownCleanedTo;
-        for (Follower follower : followers) {
-            least = Math.min(least, follower.cleanedTo());
+        long min = ownCleanedTo;
+        for (FollowerState followerState : followers) {
+            min = Math.min(min, followerState.cleanedTo());
         }
-        return least;
+        return min;
     }
 
     int readReplica(long offset, IntPredicate candidates) {
-        @Nullable Follower best = null;
-        for (Follower follower : followers) {
-            if (follower.inIsr()
-                    && follower.logStart() <= offset
-                    && follower.logEnd() >= offset
-                    && (best == null || follower.logEnd() > best.logEnd())
-                    && candidates.test(follower.id())) {
-                best = follower;
+        @Nullable FollowerState best = null;
+        for (FollowerState followerState : followers) {
+            if (followerState.inIsr()
+                    && followerState.logStart() <= offset
+                    && followerState.logEnd() >= offset
+                    && (best == null || followerState.logEnd() > best.logEnd())
+                    && candidates.test(followerState.id())) {
+                best = followerState;
             }
         }
         return best == null ? -1 : best.id();
@@ -251,34 +251,34 @@ final class LeaderReplica {
 
     /** Time passed, or who may join changed. */
     void tick(long now) {
-        settle(now);
+        reevaluate(now);
     }
 
     /** The controller's answer to the pending proposal. */
-    void altered(IsrAnswer answer, long now) {
-        if (pending == null || !pending.equals(answer.proposal())) {
+    void onAlterIsrResult(AlterIsrResult result, long now) {
+        if (pending == null || !pending.equals(result.proposal())) {
             return;
         }
-        switch (answer) {
-            case IsrAnswer.Accepted accepted -> {
+        switch (result) {
+            case AlterIsrResult.Accepted accepted -> {
                 pending = null;
                 if (accepted.partitionEpoch() > partitionEpoch) {
-                    for (Follower follower : followers) {
-                        follower.inIsr(accepted.isr().contains(follower.id()));
+                    for (FollowerState followerState : followers) {
+                        followerState.inIsr(accepted.isr().contains(followerState.id()));
                     }
                     isrSize = accepted.isr().size();
                     partitionEpoch = accepted.partitionEpoch();
                 }
             }
-            case IsrAnswer.Refused _ -> {
+            case AlterIsrResult.Rejected _ -> {
                 pending = null;
-                quiet = true;
-                quietUntil = now + REFUSED_PAUSE_NANOS;
+                backingOff = true;
+                backoffUntil = now + REJECTION_BACKOFF_NANOS;
             }
             // The partition has moved on; the image that says how is under way and settles it.
-            case IsrAnswer.Superseded _ -> {}
+            case AlterIsrResult.Superseded _ -> {}
         }
-        settle(now);
+        reevaluate(now);
     }
 
     /** The proposal to send now, once. */
@@ -291,36 +291,36 @@ final class LeaderReplica {
         return pending;
     }
 
-    private void settle(long now) {
-        for (Follower follower : followers) {
-            considerJoining(follower, now);
+    private void reevaluate(long now) {
+        for (FollowerState followerState : followers) {
+            considerJoining(followerState, now);
         }
-        advance();
-        quiet &= now - quietUntil < 0;
-        if (pending == null && !quiet) {
+        advanceHighWatermark();
+        backingOff &= now - backoffUntil < 0;
+        if (pending == null && !backingOff) {
             propose(now);
         }
     }
 
     /** A follower at the watermark is let in; the watermark waits a moment for its disk. */
-    private void considerJoining(Follower follower, long now) {
-        if (follower.inIsr()) {
+    private void considerJoining(FollowerState followerState, long now) {
+        if (followerState.inIsr()) {
             return;
         }
-        if (follower.joinTakesTooLong(now, rules)) {
-            follower.leaveJoining();
-        } else if (!mayJoin(follower, now) || !reaches(follower.logEnd())) {
-            follower.leaveJoining();
+        if (followerState.hasJoinTimedOut(now, rules)) {
+            followerState.stopJoining();
+        } else if (!mayJoin(followerState, now) || !reaches(followerState.logEnd())) {
+            followerState.stopJoining();
         } else {
-            follower.join(now, rules);
+            followerState.join(now, rules);
         }
     }
 
-    private boolean mayJoin(Follower follower, long now) {
-        return follower.logEnd() != Follower.UNKNOWN
-                && !follower.lagging(logEnd, rules, now)
-                && !(enoughInSync() && brokers.isDemoted(follower.id()))
-                && brokers.mayJoin(follower.id(), follower.brokerEpoch());
+    private boolean mayJoin(FollowerState followerState, long now) {
+        return followerState.logEnd() != FollowerState.UNKNOWN
+                && !followerState.isLagging(logEnd, rules, now)
+                && !(hasMinIsr() && isrEligibility.isDemoted(followerState.id()))
+                && isrEligibility.mayJoin(followerState.id(), followerState.brokerEpoch());
     }
 
     private boolean reaches(long offset) {
@@ -331,13 +331,13 @@ final class LeaderReplica {
         List<IsrProposal.Member> members = new ArrayList<>(followers.size() + 1);
         members.add(new IsrProposal.Member(rules.brokerId(), -1));
         boolean changes = false;
-        for (Follower follower : followers) {
-            boolean stays = follower.inIsr()
-                    ? !follower.lagging(logEnd, rules, now)
-                    : mayJoin(follower, now) && reaches(follower.counted(rules.durability()));
-            changes |= stays != follower.inIsr();
-            if (stays) {
-                members.add(new IsrProposal.Member(follower.id(), follower.brokerEpoch()));
+        for (FollowerState followerState : followers) {
+            boolean inNewIsr = followerState.inIsr()
+                    ? !followerState.isLagging(logEnd, rules, now)
+                    : mayJoin(followerState, now) && reaches(followerState.durableOffset(rules.durability()));
+            changes |= inNewIsr != followerState.inIsr();
+            if (inNewIsr) {
+                members.add(new IsrProposal.Member(followerState.id(), followerState.brokerEpoch()));
             }
         }
         if (changes) {
@@ -346,28 +346,28 @@ final class LeaderReplica {
         }
     }
 
-    private boolean counts(Follower follower) {
-        return follower.inIsr() || follower.joining() || (pending != null && pending.contains(follower.id()));
+    private boolean inMaximalIsr(FollowerState followerState) {
+        return followerState.inIsr() || followerState.joining() || (pending != null && pending.contains(followerState.id()));
     }
 
     boolean waitsFor(int id) {
-        @Nullable Follower follower = follower(id);
-        return follower != null && counts(follower);
+        @Nullable FollowerState followerState = followerState(id);
+        return followerState != null && inMaximalIsr(followerState);
     }
 
-    private void advance() {
-        if (!enoughInSync()) {
+    private void advanceHighWatermark() {
+        if (!hasMinIsr()) {
             return;
         }
-        long least = rules.durability().counted(logEnd, flushed);
-        for (Follower follower : followers) {
-            if (counts(follower)) {
-                least = Math.min(least, follower.counted(rules.durability()));
+        long min = rules.durability().durableOffset(logEnd, flushed);
+        for (FollowerState followerState : followers) {
+            if (inMaximalIsr(followerState)) {
+                min = Math.min(min, followerState.durableOffset(rules.durability()));
             }
         }
-        if (least > highWatermark) {
-            Invariants.check(least <= logEnd, "watermark above log", least, logEnd);
-            highWatermark = least;
+        if (min > highWatermark) {
+            Invariants.check(min <= logEnd, "watermark above log", min, logEnd);
+            highWatermark = min;
         }
     }
 }

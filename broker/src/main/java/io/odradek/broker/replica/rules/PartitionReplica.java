@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionReplica {
     private static final int NO_EPOCH = -1;
 
-    private final ReplicaRules rules;
-    private final Brokers brokers;
+    private final ReplicationPolicy rules;
+    private final IsrEligibility eligibility;
     private final ReplicaLog log;
 
     private int leaderEpoch = NO_EPOCH;
@@ -26,24 +26,24 @@ public final class PartitionReplica {
     private long cleanedByAll;
     private boolean inSync;
     private int uncleanLeaderEpoch;
-    private @Nullable LeaderReplica leading;
+    private @Nullable LeaderReplica leaderState;
 
     /**
      * @param highWatermark what the checkpoint says; brought within the log's bounds
      */
-    public PartitionReplica(ReplicaRules rules, Brokers brokers, ReplicaLog log, long highWatermark) {
+    public PartitionReplica(ReplicationPolicy rules, IsrEligibility eligibility, ReplicaLog log, long highWatermark) {
         this.rules = rules;
-        this.brokers = brokers;
+        this.eligibility = eligibility;
         this.log = log;
-        this.highWatermark = withinLog(highWatermark);
+        this.highWatermark = clampToLog(highWatermark);
     }
 
-    private long withinLog(long offset) {
+    private long clampToLog(long offset) {
         return Math.max(log.logStartOffset(), Math.min(offset, log.logEndOffset()));
     }
 
     /** What a newer image did to the role. */
-    public enum Change {
+    public enum RoleChange {
         NONE,
         /** Same leader epoch; the in-sync set or the replicas may differ. */
         UPDATED,
@@ -51,18 +51,18 @@ public final class PartitionReplica {
         NEW_EPOCH
     }
 
-    public Change apply(PartitionImage image, int minIsr, long now) {
+    public RoleChange apply(PartitionImage image, int minIsr, long now) {
         if (image.leaderEpoch() < leaderEpoch) {
-            return Change.NONE;
+            return RoleChange.NONE;
         }
         inSync = image.isr().contains(rules.brokerId());
         if (image.leaderEpoch() == leaderEpoch) {
-            if (leading != null) {
-                leading.image(image, minIsr, now);
+            if (leaderState != null) {
+                leaderState.applyImage(image, minIsr, now);
                 adoptWatermark();
             }
             partitionEpoch = Math.max(partitionEpoch, image.partitionEpoch());
-            return Change.UPDATED;
+            return RoleChange.UPDATED;
         }
         leaderEpoch = image.leaderEpoch();
         partitionEpoch = image.partitionEpoch();
@@ -70,30 +70,30 @@ public final class PartitionReplica {
         // Snapshots of releases 1 and 2 have only the recovery state.
         uncleanLeaderEpoch =
                 image.recovering() && image.uncleanLeaderEpoch() == 0 ? leaderEpoch : image.uncleanLeaderEpoch();
-        leading = null;
+        leaderState = null;
         if (leader == rules.brokerId()) {
-            leading = new LeaderReplica(rules, brokers, image, minIsr, highWatermark, log, now);
-            leading.tick(now);
+            leaderState = new LeaderReplica(rules, eligibility, image, minIsr, highWatermark, log, now);
+            leaderState.tick(now);
             adoptWatermark();
         }
-        return Change.NEW_EPOCH;
+        return RoleChange.NEW_EPOCH;
     }
 
     private void adoptWatermark() {
-        if (leading != null) {
-            long next = leading.highWatermark();
+        if (leaderState != null) {
+            long next = leaderState.highWatermark();
             Invariants.check(next >= highWatermark, "a leader's watermark fell", highWatermark, next);
             highWatermark = next;
         }
     }
 
     public boolean isLeader() {
-        return leading != null;
+        return leaderState != null;
     }
 
     /** Whether another broker leads, so that this one fetches from it. */
     public boolean isFollower() {
-        return leading == null && leader != PartitionImage.NO_LEADER;
+        return leaderState == null && leader != PartitionImage.NO_LEADER;
     }
 
     /** Whether it follows, and the metadata have it in the in-sync set. */
@@ -112,7 +112,7 @@ public final class PartitionReplica {
 
     /** The newest change of the partition's metadata that this replica knows to be committed. */
     public int partitionEpoch() {
-        return leading == null ? partitionEpoch : leading.partitionEpoch();
+        return leaderState == null ? partitionEpoch : leaderState.partitionEpoch();
     }
 
     public long highWatermark() {
@@ -124,71 +124,71 @@ public final class PartitionReplica {
      * point where its epoch began.
      */
     public boolean watermarkIsCurrent() {
-        return leading != null && highWatermark >= leading.epochStart();
+        return leaderState != null && highWatermark >= leaderState.epochStart();
     }
 
     /** As the leader knows it; empty elsewhere. */
     public List<Integer> isr() {
-        return leading == null ? List.of() : leading.isr();
+        return leaderState == null ? List.of() : leaderState.isr();
     }
 
     /** Whether no change of the in-sync set is on its way to the controller. */
-    public boolean isSettled() {
-        return leading == null || leading.isSettled();
+    public boolean hasNoPendingProposal() {
+        return leaderState == null || leaderState.hasNoPendingProposal();
     }
 
     public boolean needsTicks() {
-        return leading != null && leading.needsTicks();
+        return leaderState != null && leaderState.needsTicks();
     }
 
-    public boolean enoughInSync() {
-        return leading != null && leading.enoughInSync();
+    public boolean hasMinIsr() {
+        return leaderState != null && leaderState.hasMinIsr();
     }
 
     public void tick(long now) {
-        if (leading != null) {
-            leading.tick(now);
+        if (leaderState != null) {
+            leaderState.tick(now);
             adoptWatermark();
         }
     }
 
     public @Nullable IsrProposal takeProposal() {
-        return leading == null ? null : leading.takeProposal();
+        return leaderState == null ? null : leaderState.takeProposal();
     }
 
-    public void altered(IsrAnswer answer, long now) {
-        if (leading != null) {
-            leading.altered(answer, now);
+    public void onAlterIsrResult(AlterIsrResult result, long now) {
+        if (leaderState != null) {
+            leaderState.onAlterIsrResult(result, now);
             adoptWatermark();
         }
     }
 
     /** Whether a produce request may append; {@code NONE} when it may. */
-    public ErrorCode appendGate(boolean acksAll) {
-        if (leading == null) {
+    public ErrorCode checkAppend(boolean acksAll) {
+        if (leaderState == null) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        return acksAll && !leading.enoughInSync() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
+        return acksAll && !leaderState.hasMinIsr() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
     }
 
     /** The log grew, or more of it reached the disk. */
     public void logChanged(long now) {
-        if (leading != null) {
-            leading.appended(log.logEndOffset(), now);
-            leading.flushed(log.flushedOffset());
+        if (leaderState != null) {
+            leaderState.appended(log.logEndOffset(), now);
+            leaderState.flushed(log.flushedOffset());
             adoptWatermark();
         }
     }
 
     /** Whether a request that names {@code requestEpoch} (-1: none) speaks to the right leader. */
-    public ErrorCode leaderGate(int requestEpoch) {
+    public ErrorCode checkLeader(int requestEpoch) {
         if (requestEpoch != NO_EPOCH && requestEpoch < leaderEpoch) {
             return ErrorCode.FENCED_LEADER_EPOCH;
         }
         if (requestEpoch != NO_EPOCH && requestEpoch > leaderEpoch) {
             return ErrorCode.UNKNOWN_LEADER_EPOCH;
         }
-        return leading == null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
+        return leaderState == null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
     }
 
     /**
@@ -198,21 +198,21 @@ public final class PartitionReplica {
      * @param anyReplica whether a follower may serve it (KIP-392), as far as it knows to be
      *     committed
      */
-    public FetchVerdict consumerFetch(int requestEpoch, int lastFetchedEpoch, long offset, boolean anyReplica) {
-        ErrorCode gate = leaderGate(requestEpoch);
-        if (anyReplica && isFollower() && gate == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
-            gate = ErrorCode.NONE;
+    public FetchValidation consumerFetch(int requestEpoch, int lastFetchedEpoch, long offset, boolean anyReplica) {
+        ErrorCode error = checkLeader(requestEpoch);
+        if (anyReplica && isFollower() && error == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+            error = ErrorCode.NONE;
         }
-        if (gate == ErrorCode.NONE && offset > log.logEndOffset() && !knowsTheEnd()) {
+        if (error == ErrorCode.NONE && offset > log.logEndOffset() && !isConfirmedLeader()) {
             // Told that there is no such offset, it would begin anew, far from where it was.
-            gate = ErrorCode.NOT_LEADER_OR_FOLLOWER;
+            error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        return fetch(gate, lastFetchedEpoch, offset, highWatermark);
+        return fetch(error, lastFetchedEpoch, offset, highWatermark);
     }
 
     /** Whether no other replica can have more committed records than this one. */
-    private boolean knowsTheEnd() {
-        return leading != null && brokers.countOnThisOne();
+    private boolean isConfirmedLeader() {
+        return leaderState != null && eligibility.hasLease();
     }
 
     /**
@@ -220,12 +220,12 @@ public final class PartitionReplica {
      * have it next, and most of what follows; -1 when there is none, or this replica does not lead.
      */
     public int readReplica(long offset, IntPredicate candidates) {
-        return leading == null ? -1 : leading.readReplica(offset, candidates);
+        return leaderState == null ? -1 : leaderState.readReplica(offset, candidates);
     }
 
     /** Whether the watermark waits for a follower, or may soon: it must not be held back. */
     public boolean waitsFor(int follower) {
-        return leading != null && leading.waitsFor(follower);
+        return leaderState != null && leaderState.waitsFor(follower);
     }
 
     /**
@@ -235,7 +235,7 @@ public final class PartitionReplica {
      * @param brokerEpoch the follower's incarnation
      * @param flushed how far its disk has come, -1 when it does not say
      */
-    public FetchVerdict followerFetch(
+    public FetchValidation followerFetch(
             int follower,
             long brokerEpoch,
             int requestEpoch,
@@ -243,42 +243,42 @@ public final class PartitionReplica {
             long offset,
             long flushed,
             long now) {
-        FetchVerdict verdict = fetch(leaderGate(requestEpoch), lastFetchedEpoch, offset, log.logEndOffset());
-        if (leading == null || verdict instanceof FetchVerdict.Refused) {
-            return verdict;
+        FetchValidation validation = fetch(checkLeader(requestEpoch), lastFetchedEpoch, offset, log.logEndOffset());
+        if (leaderState == null || validation instanceof FetchValidation.Rejected) {
+            return validation;
         }
-        boolean prefix = verdict instanceof FetchVerdict.Granted;
-        if (!leading.compared(follower, brokerEpoch, prefix)) {
-            return new FetchVerdict.Refused(ErrorCode.UNKNOWN_LEADER_EPOCH);
+        boolean prefix = validation instanceof FetchValidation.Granted;
+        if (!leaderState.onLogCompared(follower, brokerEpoch, prefix)) {
+            return new FetchValidation.Rejected(ErrorCode.UNKNOWN_LEADER_EPOCH);
         }
         if (prefix) {
-            leading.progress(follower, brokerEpoch, offset, flushed, now);
+            leaderState.progress(follower, brokerEpoch, offset, flushed, now);
         } else {
-            leading.tick(now);
+            leaderState.tick(now);
         }
         adoptWatermark();
-        return verdict;
+        return validation;
     }
 
     /** A follower whose log was compared takes what comes next. */
-    public FetchVerdict followerStream(int requestEpoch, long offset) {
-        return fetch(leaderGate(requestEpoch), -1, offset, log.logEndOffset());
+    public FetchValidation followerStream(int requestEpoch, long offset) {
+        return fetch(checkLeader(requestEpoch), -1, offset, log.logEndOffset());
     }
 
-    private FetchVerdict fetch(ErrorCode gate, int lastFetchedEpoch, long offset, long limit) {
-        if (gate != ErrorCode.NONE) {
-            return new FetchVerdict.Refused(gate);
+    private FetchValidation fetch(ErrorCode error, int lastFetchedEpoch, long offset, long limit) {
+        if (error != ErrorCode.NONE) {
+            return new FetchValidation.Rejected(error);
         }
         if (lastFetchedEpoch >= 0) {
             EpochEnd end = epochEnd(lastFetchedEpoch);
             if (end.epoch() < lastFetchedEpoch || end.endOffset() < offset) {
-                return new FetchVerdict.Diverging(end);
+                return new FetchValidation.Diverging(end);
             }
         }
         if (offset < log.logStartOffset() || offset > log.logEndOffset()) {
-            return new FetchVerdict.Refused(ErrorCode.OFFSET_OUT_OF_RANGE);
+            return new FetchValidation.Rejected(ErrorCode.OFFSET_OUT_OF_RANGE);
         }
-        return new FetchVerdict.Granted(offset, Math.max(offset, limit));
+        return new FetchValidation.Granted(offset, Math.max(offset, limit));
     }
 
     /**
@@ -300,18 +300,18 @@ public final class PartitionReplica {
      */
     public boolean followerProgress(
             int follower, long brokerEpoch, int requestEpoch, long logEnd, long flushed, long now) {
-        if (leading == null || requestEpoch != leaderEpoch) {
+        if (leaderState == null || requestEpoch != leaderEpoch) {
             return false;
         }
-        boolean believed = leading.progress(follower, brokerEpoch, logEnd, flushed, now);
+        boolean accepted = leaderState.progress(follower, brokerEpoch, logEnd, flushed, now);
         adoptWatermark();
-        return believed;
+        return accepted;
     }
 
     /** A follower tells where its log starts; heard only by the leader of that epoch. */
     public void followerLogStart(int follower, long brokerEpoch, int requestEpoch, long offset) {
-        if (leading != null && requestEpoch == leaderEpoch) {
-            leading.followerLogStart(follower, brokerEpoch, offset);
+        if (leaderState != null && requestEpoch == leaderEpoch) {
+            leaderState.followerLogStart(follower, brokerEpoch, offset);
         }
     }
 
@@ -320,8 +320,8 @@ public final class PartitionReplica {
      * knows.
      */
     public long lowWatermark() {
-        Invariants.check(leading != null, "only a leader knows the low watermark");
-        return leading == null ? 0 : leading.lowWatermark(log.logStartOffset());
+        Invariants.check(leaderState != null, "only a leader knows the low watermark");
+        return leaderState == null ? 0 : leaderState.lowWatermark(log.logStartOffset());
     }
 
     /**
@@ -329,18 +329,18 @@ public final class PartitionReplica {
      *
      * @return whether the epoch is the one followed
      */
-    public boolean leaderWatermark(int epoch, long offset) {
-        if (leading != null || epoch != leaderEpoch) {
+    public boolean updateLeaderWatermark(int epoch, long offset) {
+        if (leaderState != null || epoch != leaderEpoch) {
             return false;
         }
-        highWatermark = Math.max(highWatermark, withinLog(offset));
+        highWatermark = Math.max(highWatermark, clampToLog(offset));
         return true;
     }
 
     /** A follower reports how far it has compacted; only the leader of that epoch takes note. */
     public void followerCleanedTo(int follower, long brokerEpoch, int requestEpoch, long offset) {
-        if (leading != null && requestEpoch == leaderEpoch) {
-            leading.followerCleanedTo(follower, brokerEpoch, offset);
+        if (leaderState != null && requestEpoch == leaderEpoch) {
+            leaderState.followerCleanedTo(follower, brokerEpoch, offset);
         }
     }
 
@@ -360,7 +360,7 @@ public final class PartitionReplica {
     public boolean advanceCleanedByAll(long offset) {
         long before = cleanedByAll;
         cleanedByAll =
-                Math.max(before, Math.min(highWatermark, leading == null ? offset : leading.cleanedByAll(offset)));
+                Math.max(before, Math.min(highWatermark, leaderState == null ? offset : leaderState.cleanedByAll(offset)));
         return cleanedByAll > before;
     }
 
@@ -379,8 +379,8 @@ public final class PartitionReplica {
 
     /** Where to cut, for a leader that says the logs part at {@code end}. */
     public long truncationTarget(EpochEnd end) {
-        Invariants.check(leading == null, "a leader never truncates");
-        return Truncation.target(log, end);
+        Invariants.check(leaderState == null, "a leader never truncates");
+        return FollowerTruncation.target(log, end);
     }
 
     /**
@@ -388,9 +388,9 @@ public final class PartitionReplica {
      *
      * @return committed records lost by it; more than 0 only after an unclean election
      */
-    public long truncated() {
+    public long onTruncated() {
         long lost = Math.max(0, highWatermark - log.logEndOffset());
-        highWatermark = withinLog(highWatermark);
+        highWatermark = clampToLog(highWatermark);
         cleanedByAll = Math.min(cleanedByAll, highWatermark);
         return lost;
     }

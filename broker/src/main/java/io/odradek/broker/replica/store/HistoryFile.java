@@ -21,7 +21,7 @@ final class HistoryFile {
     /** The histories of the directories that held partitions at startup. */
     static List<String> ofPartitionsIn(Disk disk, List<LogDirectory> directories) {
         return directories.stream()
-                .filter(directory -> directory.found().values().stream()
+                .filter(directory -> directory.partitionDir().values().stream()
                         .anyMatch(found -> found.topicId().isPresent()))
                 .map(directory -> read(disk, directory.path()))
                 .distinct()

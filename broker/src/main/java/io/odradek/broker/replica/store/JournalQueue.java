@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
  */
 final class JournalQueue {
     /** Then other work has its turn: there may be only one I/O thread. */
-    private static final int ROUNDS_IN_A_ROW = 64;
+    private static final int MAX_CONSECUTIVE_ROUNDS = 64;
 
     private final Journal journal;
     private final Executor io;
@@ -47,7 +47,7 @@ final class JournalQueue {
     }
 
     private void write() {
-        for (int rounds = 0; rounds < ROUNDS_IN_A_ROW; rounds++) {
+        for (int rounds = 0; rounds < MAX_CONSECUTIVE_ROUNDS; rounds++) {
             if (!writeRound()) {
                 return;
             }

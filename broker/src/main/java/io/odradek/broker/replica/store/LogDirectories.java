@@ -20,9 +20,9 @@ public final class LogDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
 
     private final List<LogDirectory> all;
-    private final DirectoryFailures failures;
+    private final LogDirFailureHandler failures;
 
-    public LogDirectories(List<LogDirectory> all, DirectoryFailures failures) {
+    public LogDirectories(List<LogDirectory> all, LogDirFailureHandler failures) {
         this.all = all;
         this.failures = failures;
     }
@@ -32,7 +32,7 @@ public final class LogDirectories {
     }
 
     @Nullable
-    LogDirectory at(Path path) {
+    LogDirectory findByPath(Path path) {
         for (LogDirectory directory : all) {
             if (directory.path().toAbsolutePath().equals(path.toAbsolutePath())) {
                 return directory;
@@ -58,7 +58,7 @@ public final class LogDirectories {
     public void check(LogDirectory directory, IOException cause) {
         LogException.Category category = LogException.categoryOf(cause);
         if (category == LogException.Category.FAILED
-                || (category == LogException.Category.BLOCKED && !directory.isThere())) {
+                || (category == LogException.Category.BLOCKED && !directory.exists())) {
             failures.failed(directory, cause);
         }
     }
@@ -78,16 +78,16 @@ public final class LogDirectories {
     }
 
     /** Says in {@code failed} that what was not flushed cannot be trusted, as far as that goes. */
-    public static void mark(Disk disk, Executor io, List<LogDirectory> failed, Runnable then) {
+    public static void writeFailureMarkers(Disk disk, Executor io, List<LogDirectory> failed, Runnable callback) {
         io.execute(() -> {
             for (LogDirectory directory : failed) {
                 try {
-                    FailedFlushMarker.leave(disk, directory.path());
+                    FailedFlushMarker.create(disk, directory.path());
                 } catch (IOException e) {
                     LOG.warn("Cannot leave a mark of the failure in {}: {}", directory, e.getMessage());
                 }
             }
-            then.run();
+            callback.run();
         });
     }
 }

@@ -40,7 +40,7 @@ public final class LogDirectory {
     private final boolean usedPageCache;
     private final long servedOffset;
     private final boolean blank;
-    private final Map<Partition, FolderScan.Found> found;
+    private final Map<Partition, PartitionDirScan.PartitionDir> partitionDir;
     private final List<Path> leftovers;
     private final Map<Partition, Long> watermarks;
     private final Map<Partition, Long> recoveryPoints;
@@ -48,7 +48,7 @@ public final class LogDirectory {
     private final Map<Partition, Long> cleaned;
 
     /** Forgotten, but perhaps not yet by the files. */
-    private final Set<Partition> lingering = new HashSet<>();
+    private final Set<Partition> removedButOnDisk = new HashSet<>();
 
     private final Journal journal;
     private final CheckpointFile watermarkFile;
@@ -56,12 +56,12 @@ public final class LogDirectory {
     private final CheckpointFile logStartFile;
     private final CheckpointFile cleanedFile;
 
-    private LogDirectory(Disk disk, Path path, UUID id, Map<Partition, FolderScan.Found> found, List<Path> leftovers)
+    private LogDirectory(Disk disk, Path path, UUID id, Map<Partition, PartitionDirScan.PartitionDir> partitionDir, List<Path> leftovers)
             throws IOException {
         this.disk = disk;
         this.path = path;
         this.id = id;
-        this.found = found;
+        this.partitionDir = partitionDir;
         this.leftovers = leftovers;
         this.journal = new Journal(disk, path);
         this.watermarkFile = new CheckpointFile(disk, path, CheckpointFile.HIGH_WATERMARKS);
@@ -75,26 +75,26 @@ public final class LogDirectory {
         this.usedPageCache = disk.exists(path.resolve(PAGE_CACHE_MARKER));
         this.clean = CleanShutdownMarker.take(disk, path);
         this.servedOffset = ServedOffset.read(disk, path);
-        this.blank = found.isEmpty() && watermarks.isEmpty() && !clean;
+        this.blank = partitionDir.isEmpty() && watermarks.isEmpty() && !clean;
     }
 
     /** Reads what is there. Blocks; called before anything else uses the directory. */
     static LogDirectory scan(Disk disk, Path path, UUID id) throws IOException {
-        FolderScan folders = FolderScan.of(disk, path);
-        StaleChecksums.deleteAfterDowngrade(disk, path, folders.found().values());
-        LogDirectory directory = new LogDirectory(disk, path, id, folders.found(), folders.leftovers());
-        if (FailedFlushMarker.isIn(disk, path)) {
-            directory.heal();
+        PartitionDirScan scan = PartitionDirScan.of(disk, path);
+        StaleChecksumCleaner.deleteAfterDowngrade(disk, path, scan.partitionDir().values());
+        LogDirectory directory = new LogDirectory(disk, path, id, scan.partitionDir(), scan.leftovers());
+        if (FailedFlushMarker.exists(disk, path)) {
+            directory.rewriteAfterFailedFlush();
         }
         return directory;
     }
 
     /** After a flush that failed: the mark stays until nothing is left to be healed. */
-    private void heal() throws IOException {
+    private void rewriteAfterFailedFlush() throws IOException {
         boolean all = true;
-        for (Map.Entry<Partition, FolderScan.Found> partition : found.entrySet()) {
+        for (Map.Entry<Partition, PartitionDirScan.PartitionDir> partition : partitionDir.entrySet()) {
             try {
-                FailedFlushMarker.heal(disk, partition.getValue().path(), recoveryPoint(partition.getKey()));
+                FailedFlushMarker.rewriteUnflushed(disk, partition.getValue().path(), recoveryPoint(partition.getKey()));
             } catch (IOException e) {
                 if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
                     throw e;
@@ -132,8 +132,8 @@ public final class LogDirectory {
     }
 
     /** Where a partition of that name is, or would be. */
-    Path of(Partition at) {
-        return path.resolve(at.topic() + "-" + at.partition());
+    Path pathOf(Partition topicPartition) {
+        return path.resolve(topicPartition.topic() + "-" + topicPartition.partition());
     }
 
     public boolean holds(PartitionLog replica) {
@@ -161,7 +161,7 @@ public final class LogDirectory {
     }
 
     /** Whether there still is such a directory. Thread-safe; blocks. */
-    boolean isThere() {
+    boolean exists() {
         try {
             return disk.isDirectory(path);
         } catch (IOException e) {
@@ -183,8 +183,8 @@ public final class LogDirectory {
         return blank;
     }
 
-    Map<Partition, FolderScan.Found> found() {
-        return found;
+    Map<Partition, PartitionDirScan.PartitionDir> partitionDir() {
+        return partitionDir;
     }
 
     /** Directories of deleted partitions that are still there. */
@@ -192,28 +192,28 @@ public final class LogDirectory {
         return leftovers;
     }
 
-    long watermark(Partition at) {
-        return watermarks.getOrDefault(at, 0L);
+    long watermark(Partition topicPartition) {
+        return watermarks.getOrDefault(topicPartition, 0L);
     }
 
-    long recoveryPoint(Partition at) {
-        return recoveryPoints.getOrDefault(at, 0L);
+    long recoveryPoint(Partition topicPartition) {
+        return recoveryPoints.getOrDefault(topicPartition, 0L);
     }
 
     /** What is known of a partition before its log is opened. */
-    OpenInfo openInfo(Partition at) {
+    OpenInfo openInfo(Partition topicPartition) {
         return new OpenInfo(
                 clean,
-                recoveryPoint(at),
-                logStart(at),
-                cleaned.getOrDefault(at, 0L),
-                durableOffset(at),
-                watermarks.containsKey(at) || recoveryPoints.containsKey(at));
+                recoveryPoint(topicPartition),
+                logStart(topicPartition),
+                cleaned.getOrDefault(topicPartition, 0L),
+                durableOffset(topicPartition),
+                watermarks.containsKey(topicPartition) || recoveryPoints.containsKey(topicPartition));
     }
 
     /** The high watermark, where the flush policy guarantees that the records below it were fsynced. */
-    long durableOffset(Partition at) {
-        return mayLackUnflushed() ? 0 : watermark(at);
+    long durableOffset(Partition topicPartition) {
+        return mayLackUnflushed() ? 0 : watermark(topicPartition);
     }
 
     /** Whether the previous process acknowledged records from the page cache, and crashed. */
@@ -230,42 +230,42 @@ public final class LogDirectory {
         }
     }
 
-    long logStart(Partition at) {
-        return logStarts.getOrDefault(at, 0L);
+    long logStart(Partition topicPartition) {
+        return logStarts.getOrDefault(topicPartition, 0L);
     }
 
-    void note(Partition at, LogCheckpoint checkpoint) {
-        watermarks.put(at, checkpoint.highWatermark());
-        recoveryPoints.put(at, checkpoint.recoveryPoint());
+    void update(Partition topicPartition, LogCheckpoint checkpoint) {
+        watermarks.put(topicPartition, checkpoint.highWatermark());
+        recoveryPoints.put(topicPartition, checkpoint.recoveryPoint());
         if (checkpoint.logStartOffset() > 0) {
-            logStarts.put(at, checkpoint.logStartOffset());
+            logStarts.put(topicPartition, checkpoint.logStartOffset());
         } else {
-            logStarts.remove(at);
+            logStarts.remove(topicPartition);
         }
         if (checkpoint.cleanedTo() > 0) {
-            cleaned.put(at, checkpoint.cleanedTo());
+            cleaned.put(topicPartition, checkpoint.cleanedTo());
         } else {
-            cleaned.remove(at);
+            cleaned.remove(topicPartition);
         }
     }
 
     /** Records that a replica exists here. */
-    void created(Partition at) {
-        watermarks.putIfAbsent(at, 0L);
+    void created(Partition topicPartition) {
+        watermarks.putIfAbsent(topicPartition, 0L);
     }
 
     int replicaCount() {
         return watermarks.size();
     }
 
-    void forget(Partition at) {
-        found.remove(at);
-        boolean any = watermarks.remove(at) != null;
-        any |= recoveryPoints.remove(at) != null;
-        any |= logStarts.remove(at) != null;
-        any |= cleaned.remove(at) != null;
+    void remove(Partition topicPartition) {
+        partitionDir.remove(topicPartition);
+        boolean any = watermarks.remove(topicPartition) != null;
+        any |= recoveryPoints.remove(topicPartition) != null;
+        any |= logStarts.remove(topicPartition) != null;
+        any |= cleaned.remove(topicPartition) != null;
         if (any) {
-            lingering.add(at);
+            removedButOnDisk.add(topicPartition);
         }
     }
 
@@ -273,21 +273,21 @@ public final class LogDirectory {
      * Whether a file on the disk may speak of a partition of that name. Files know partitions by
      * their names only: a new one of an old name must not begin before they have forgotten it.
      */
-    boolean speaksOf(Partition at) {
-        return lingering.contains(at);
+    boolean hasStaleCheckpoint(Partition topicPartition) {
+        return removedButOnDisk.contains(topicPartition);
     }
 
     /**
      * What the files will say; taken on the control shard, run by an I/O thread. {@link
-     * Writing#written} follows on the control shard, if all went well.
+     * CheckpointWrite#onWritten} follows on the control shard, if all went well.
      */
-    Writing checkpoint() {
-        Set<Partition> forgotten = Set.copyOf(lingering);
+    CheckpointWrite checkpoint() {
+        Set<Partition> removed = Set.copyOf(removedButOnDisk);
         Map<Partition, Long> watermarks = new LinkedHashMap<>(this.watermarks);
         Map<Partition, Long> recoveryPoints = new LinkedHashMap<>(this.recoveryPoints);
         Map<Partition, Long> logStarts = new LinkedHashMap<>(this.logStarts);
         Map<Partition, Long> cleaned = new LinkedHashMap<>(this.cleaned);
-        return new Writing() {
+        return new CheckpointWrite() {
             @Override
             public void run() throws IOException {
                 // Starts first: what lies below one may be deleted once it is written.
@@ -298,16 +298,16 @@ public final class LogDirectory {
             }
 
             @Override
-            public void written() {
-                lingering.removeAll(forgotten);
+            public void onWritten() {
+                removedButOnDisk.removeAll(removed);
             }
         };
     }
 
     /** Disk work to be done elsewhere. */
-    interface Writing {
+    interface CheckpointWrite {
         void run() throws IOException;
 
-        void written();
+        void onWritten();
     }
 }

@@ -20,85 +20,85 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogStore {
     /** A log that somebody asked for; confined to the control shard. */
-    public static final class Opening {
+    public static final class OpenRequest {
         private final UUID assigned;
-        private final boolean fresh;
-        private boolean begun;
+        private final boolean isNew;
+        private boolean started;
         private boolean abandoned;
 
         /**
          * @param assigned the directory that metadata gives it
-         * @param fresh this broker never had it before
+         * @param isNew this broker never had it before
          */
-        public Opening(UUID assigned, boolean fresh) {
+        public OpenRequest(UUID assigned, boolean isNew) {
             this.assigned = assigned;
-            this.fresh = fresh;
+            this.isNew = isNew;
         }
     }
 
     /** A partition that is to go, by the metadata; whoever has it says when it may. */
-    public static final class Leaving {
+    public static final class Removal {
         private final PartitionKey key;
-        private final Partition at;
-        private final NameTurns.Leaving name;
+        private final Partition topicPartition;
+        private final PartitionTaskSerializer.Reservation reservation;
 
-        private Leaving(PartitionKey key, Partition at, NameTurns.Leaving name) {
+        private Removal(PartitionKey key, Partition topicPartition, PartitionTaskSerializer.Reservation reservation) {
             this.key = key;
-            this.at = at;
-            this.name = name;
+            this.topicPartition = topicPartition;
+            this.reservation = reservation;
         }
     }
 
     /** Half of the I/O threads that a node has by default. */
-    private static final int OPENED_AT_ONCE = 4;
+    private static final int MAX_CONCURRENT_OPENS = 4;
 
     private final LogDirectories directories;
-    private final Homes homes;
-    private final DirectoryReports reports;
+    private final LogDirAssignments assignments;
+    private final LogDirAssignmentReporter reports;
     private final Shard control;
     private final Executor io;
-    private final IoLane deletions;
-    private final IoLane openings;
-    private final PartitionDirectories partitions;
-    private final Checkpoints checkpoints;
-    private final FutureLogs futures;
+    private final BoundedExecutor deletions;
+    private final BoundedExecutor openings;
+    private final PartitionDirOperations partitions;
+    private final CheckpointWriter checkpoints;
+    private final FutureLogManager futures;
     private final RecoveredLogs recovered;
-    private final Journals journals;
-    private final Strays strays;
-    private final OpeningProgress progress;
-    private final NameTurns turns = new NameTurns();
+    private final JournalManager journals;
+    private final StrayPartitionHandler strays;
+    private final LogOpenProgressLogger progress;
+    private final PartitionTaskSerializer serializer = new PartitionTaskSerializer();
 
     public LogStore(
-            Disk disk, LogDirectories directories, Homes homes, DirectoryReports reports, Shard control, Executor io) {
+            Disk disk, LogDirectories directories, LogDirAssignments assignments, LogDirAssignmentReporter reports, Shard control, Executor io) {
         this.directories = directories;
-        this.homes = homes;
+        this.assignments = assignments;
         this.reports = reports;
         this.control = control;
         this.io = io;
-        this.deletions = new IoLane(control, io, 1);
-        this.openings = new IoLane(control, io, OPENED_AT_ONCE);
-        this.partitions = new PartitionDirectories(disk, directories, control);
-        this.checkpoints = new Checkpoints(disk, directories, homes, control, io);
-        this.futures = new FutureLogs(disk, directories, partitions, homes, checkpoints, control);
-        this.recovered = new RecoveredLogs(directories, partitions, homes, io);
-        this.journals = new Journals(disk, directories, recovered, io);
-        this.strays = new Strays(directories, partitions, homes, recovered, checkpoints, turns, control, io);
-        this.progress = new OpeningProgress(control);
+        this.deletions = new BoundedExecutor(control, io, 1);
+        this.openings = new BoundedExecutor(control, io, MAX_CONCURRENT_OPENS);
+        this.partitions = new PartitionDirOperations(disk, directories, control);
+        this.checkpoints = new CheckpointWriter(disk, directories, assignments, control, io);
+        this.futures = new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control);
+        this.recovered = new RecoveredLogs(directories, partitions, assignments, io);
+        this.journals = new JournalManager(disk, directories, recovered, io);
+        this.strays = new StrayPartitionHandler(directories, partitions, assignments, recovered, checkpoints, serializer, control, io);
+        this.progress = new LogOpenProgressLogger(control);
     }
 
     public LogDirectories directories() {
         return directories;
     }
 
-    public IoLane deletions() {
+    public BoundedExecutor deletions() {
         return deletions;
     }
 
-    public Checkpoints checkpoints() {
+    public CheckpointWriter checkpoints() {
         return checkpoints;
     }
 
-    public FutureLogs futures() {
+    public FutureLogManager futures() {
         return futures;
     }
 
@@ -106,13 +106,13 @@ public final class LogStore {
         return recovered;
     }
 
-    public Journals journals() {
+    public JournalManager journals() {
         return journals;
     }
 
     /** Where a replica is to be that is not here. */
-    public void want(String topic, int partition, LogDirectory directory) {
-        homes.want(new Partition(topic, partition), directory);
+    public void preferDirectory(String topic, int partition, LogDirectory directory) {
+        assignments.prefer(new Partition(topic, partition), directory);
     }
 
     /** Deletes what a crash left half deleted. */
@@ -130,121 +130,121 @@ public final class LogStore {
     }
 
     /** Sets aside what no metadata explains; nothing of it is deleted. */
-    public void setStraysAside(ClusterImage image, int brokerId) {
-        strays.setAside(image, brokerId);
+    public void renameStrays(ClusterImage image, int brokerId) {
+        strays.renameStrays(image, brokerId);
     }
 
     // ------------------------------------------------------------------ open
 
     /** How a log is opened. */
     @FunctionalInterface
-    public interface Way {
-        void open(PartitionKey key, String topic, LogConfig config, Opening asked, Consumer<OpenedLog> done);
+    public interface LogOpener {
+        void open(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done);
     }
 
     /**
      * Opens or creates a partition's log; {@code done} is called on any thread, unless it is
      * abandoned before.
      */
-    public void open(PartitionKey key, String topic, LogConfig config, Opening asked, Consumer<OpenedLog> done) {
-        open(key, topic, config, asked, false, done);
+    public void open(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
+        open(key, topic, config, request, false, done);
     }
 
     /** Opens an empty log; what there was is quarantined. */
-    public void openAnew(PartitionKey key, String topic, LogConfig config, Opening asked, Consumer<OpenedLog> done) {
-        open(key, topic, config, asked, true, done);
+    public void quarantineAndOpen(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
+        open(key, topic, config, request, true, done);
     }
 
     private void open(
             PartitionKey key,
             String topic,
             LogConfig config,
-            Opening asked,
+            OpenRequest request,
             boolean replace,
-            Consumer<OpenedLog> done) {
-        Partition at = new Partition(topic, key.partition());
-        progress.begun();
-        turns.inOrder(at, () -> {
-            if (asked.abandoned) {
-                openDone(at);
+            Consumer<LogOpenResult> done) {
+        Partition topicPartition = new Partition(topic, key.partition());
+        progress.onStarted();
+        serializer.submit(topicPartition, () -> {
+            if (request.abandoned) {
+                openDone(topicPartition);
                 return;
             }
-            asked.begun = true;
-            if (!FolderScan.isForReplica(at)) {
-                done.accept(new OpenedLog.Failed(cannotBe(at)));
-                openDone(at);
+            request.started = true;
+            if (!PartitionDirScan.isValidReplicaName(topicPartition)) {
+                done.accept(new LogOpenResult.Failed(invalidName(topicPartition)));
+                openDone(topicPartition);
                 return;
             }
-            switch (homes.find(at, asked.assigned, asked.fresh)) {
-                case Homes.Home.In(LogDirectory home) -> {
-                    reports.isIn(key, home.id(), asked.assigned);
-                    open(home, at, key.topicId(), config, replace, asked.fresh && !replace, done);
+            switch (assignments.find(topicPartition, request.assigned, request.isNew)) {
+                case LogDirAssignments.Location.Online(LogDirectory directory) -> {
+                    reports.setActual(key, directory.id(), request.assigned);
+                    open(directory, topicPartition, key.topicId(), config, replace, request.isNew && !replace, done);
                 }
-                case Homes.Home.Offline(UUID id) -> {
-                    reports.isIn(key, id, asked.assigned);
-                    done.accept(new OpenedLog.Offline());
-                    openDone(at);
+                case LogDirAssignments.Location.Offline(UUID id) -> {
+                    reports.setActual(key, id, request.assigned);
+                    done.accept(new LogOpenResult.Offline());
+                    openDone(topicPartition);
                 }
             }
         });
     }
 
     /** Whatever the metadata says: nothing is ever opened or renamed under such a name. */
-    private static LogException cannotBe(Partition at) {
+    private static LogException invalidName(Partition topicPartition) {
         return new LogException(
                 LogException.Category.BLOCKED,
-                "no replica may be kept as %s-%d; delete the topic".formatted(at.topic(), at.partition()),
+                "no replica may be kept as %s-%d; delete the topic".formatted(topicPartition.topic(), topicPartition.partition()),
                 null);
     }
 
     private void open(
             LogDirectory directory,
-            Partition at,
+            Partition topicPartition,
             UUID topicId,
             LogConfig config,
             boolean replace,
-            boolean fresh,
-            Consumer<OpenedLog> done) {
-        @Nullable OpenedLog ready = recovered.take(at, topicId);
+            boolean isNew,
+            Consumer<LogOpenResult> done) {
+        @Nullable LogOpenResult ready = recovered.take(topicPartition, topicId);
         if (ready != null) {
             done.accept(ready);
-            openDone(at);
+            openDone(topicPartition);
             return;
         }
-        OpenInfo info = directory.openInfo(at);
-        long watermark = directory.watermark(at);
-        Consumer<OpenedLog> end = result -> {
+        OpenInfo info = directory.openInfo(topicPartition);
+        long watermark = directory.watermark(topicPartition);
+        Consumer<LogOpenResult> finish = result -> {
             done.accept(result);
-            control.execute(() -> openDone(at));
+            control.execute(() -> openDone(topicPartition));
         };
         openings.execute(() -> {
-            @Nullable LogException stuck = replace ? partitions.quarantine(directory, at) : null;
-            if (stuck != null) {
-                end.accept(new OpenedLog.Failed(stuck));
-            } else if (partitions.holds(directory, at, topicId)) {
-                end.accept(partitions.open(directory, at, topicId, config, info, watermark));
+            @Nullable LogException quarantineFailure = replace ? partitions.quarantine(directory, topicPartition) : null;
+            if (quarantineFailure != null) {
+                finish.accept(new LogOpenResult.Failed(quarantineFailure));
+            } else if (partitions.holds(directory, topicPartition, topicId)) {
+                finish.accept(partitions.open(directory, topicPartition, topicId, config, info, watermark));
             } else {
-                boolean lost = replace || (!fresh && info.expected());
+                boolean lost = replace || (!isNew && info.expected());
                 OpenInfo empty = lost ? OpenInfo.lost(info.durableOffset()) : OpenInfo.UNKNOWN;
                 control.execute(() -> create(
                         directory,
-                        at,
+                        topicPartition,
                         topicId,
                         config,
                         empty,
-                        afterCreation(directory, at, fresh).andThen(end)));
+                        afterCreation(directory, topicPartition, isNew).andThen(finish)));
             }
         });
     }
 
-    /** @param fresh no earlier process can have had the log, so it is complete although it is empty */
-    private Consumer<OpenedLog> afterCreation(LogDirectory directory, Partition at, boolean fresh) {
+    /** @param isNew no earlier process can have had the log, so it is complete although it is empty */
+    private Consumer<LogOpenResult> afterCreation(LogDirectory directory, Partition topicPartition, boolean isNew) {
         return result -> {
-            if (result instanceof OpenedLog.Ready created) {
-                if (!fresh) {
+            if (result instanceof LogOpenResult.Ready created) {
+                if (!isNew) {
                     created.log().integrity().unverified();
                 }
-                control.execute(() -> checkpoints.created(directory, at));
+                control.execute(() -> checkpoints.created(directory, topicPartition));
             }
         };
     }
@@ -252,24 +252,24 @@ public final class LogStore {
     /** Begins a log, of which nothing may be known from another partition of its name. */
     private void create(
             LogDirectory directory,
-            Partition at,
+            Partition topicPartition,
             UUID topicId,
             LogConfig config,
             OpenInfo info,
-            Consumer<OpenedLog> end) {
-        checkpoints.forget(
+            Consumer<LogOpenResult> finish) {
+        checkpoints.remove(
                 directory,
-                at,
-                () -> openings.execute(() -> end.accept(partitions.open(directory, at, topicId, config, info, 0))),
+                topicPartition,
+                () -> openings.execute(() -> finish.accept(partitions.open(directory, topicPartition, topicId, config, info, 0))),
                 e -> {
                     directories.check(directory, e);
-                    end.accept(new OpenedLog.Failed(PartitionDirectories.cannotOpen(directory.path(), e)));
+                    finish.accept(new LogOpenResult.Failed(PartitionDirOperations.cannotOpen(directory.path(), e)));
                 });
     }
 
-    private void openDone(Partition at) {
-        progress.done();
-        turns.finished(at);
+    private void openDone(Partition topicPartition) {
+        progress.onDone();
+        serializer.finished(topicPartition);
     }
 
     // ------------------------------------------------------------------ delete
@@ -278,14 +278,14 @@ public final class LogStore {
      * A partition is to go, and may come back, or another of its name: that one waits until {@link
      * #delete} or {@link #release} has ended what is said here.
      */
-    public Leaving leaving(PartitionKey key, String topic) {
-        Partition at = new Partition(topic, key.partition());
-        return new Leaving(key, at, turns.leaving(at));
+    public Removal beginRemoval(PartitionKey key, String topic) {
+        Partition topicPartition = new Partition(topic, key.partition());
+        return new Removal(key, topicPartition, serializer.reserve(topicPartition));
     }
 
     /** It was not here. */
-    public void release(Leaving leaving) {
-        NameTurns.left(leaving.name, () -> turns.finished(leaving.at));
+    public void release(Removal removal) {
+        PartitionTaskSerializer.complete(removal.reservation, () -> serializer.finished(removal.topicPartition));
     }
 
     /**
@@ -293,36 +293,36 @@ public final class LogStore {
      * already, it will come, and is to be deleted then; else it waits behind others' leaving, and
      * will not come.
      */
-    public void abandon(Leaving leaving, Opening asked) {
-        if (!asked.begun) {
-            asked.abandoned = true;
-            delete(leaving);
+    public void abandon(Removal removal, OpenRequest request) {
+        if (!request.started) {
+            request.abandoned = true;
+            delete(removal);
         }
     }
 
     /** Deletes a partition whose log is closed, or was not opened since the start. */
-    public void delete(Leaving leaving) {
-        Partition at = leaving.at;
-        PartitionKey key = leaving.key;
-        NameTurns.left(leaving.name, () -> {
-            recovered.close(at);
-            @Nullable LogDirectory directory = homes.remove(at);
+    public void delete(Removal removal) {
+        Partition topicPartition = removal.topicPartition;
+        PartitionKey key = removal.key;
+        PartitionTaskSerializer.complete(removal.reservation, () -> {
+            recovered.close(topicPartition);
+            @Nullable LogDirectory directory = assignments.remove(topicPartition);
             reports.forget(key);
 
             if (directory == null || !directory.isOnline()) {
-                turns.finished(at);
+                serializer.finished(topicPartition);
                 return;
             }
-            checkpoints.beforeRemoval(directory, at, () -> io.execute(() -> remove(directory, at, key.topicId())));
+            checkpoints.beforeRemoval(directory, topicPartition, () -> io.execute(() -> remove(directory, topicPartition, key.topicId())));
         });
     }
 
-    private void remove(LogDirectory directory, Partition at, UUID topicId) {
+    private void remove(LogDirectory directory, Partition topicPartition, UUID topicId) {
         // The checkpoint may have failed with the disk; the next start then finds a stray log.
-        @Nullable Path doomed = directory.isOnline() ? partitions.doom(directory, at, topicId) : null;
-        control.execute(() -> turns.finished(at));
-        if (doomed != null) {
-            deletions.execute(() -> partitions.remove(directory, doomed));
+        @Nullable Path toDelete = directory.isOnline() ? partitions.renameForDeletion(directory, topicPartition, topicId) : null;
+        control.execute(() -> serializer.finished(topicPartition));
+        if (toDelete != null) {
+            deletions.execute(() -> partitions.remove(directory, toDelete));
         }
     }
 }

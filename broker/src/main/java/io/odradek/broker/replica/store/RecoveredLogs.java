@@ -27,18 +27,18 @@ import org.slf4j.LoggerFactory;
 public final class RecoveredLogs {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveredLogs.class);
 
-    private record Recovered(UUID topicId, OpenedLog result) {}
+    private record Recovered(UUID topicId, LogOpenResult result) {}
 
     private final LogDirectories directories;
-    private final PartitionDirectories partitions;
-    private final Homes homes;
+    private final PartitionDirOperations partitions;
+    private final LogDirAssignments assignments;
     private final Executor io;
     private final Map<Partition, Recovered> recovered = new HashMap<>();
 
-    RecoveredLogs(LogDirectories directories, PartitionDirectories partitions, Homes homes, Executor io) {
+    RecoveredLogs(LogDirectories directories, PartitionDirOperations partitions, LogDirAssignments assignments, Executor io) {
         this.directories = directories;
         this.partitions = partitions;
-        this.homes = homes;
+        this.assignments = assignments;
         this.io = io;
     }
 
@@ -49,16 +49,16 @@ public final class RecoveredLogs {
     public void recoverAll() {
         Map<Partition, CompletableFuture<Recovered>> pending = new LinkedHashMap<>();
         for (LogDirectory directory : directories.all()) {
-            directory.found().forEach((at, found) -> {
-                if (!homes.isDoubtful(at) && found.topicId().isPresent()) {
-                    pending.put(at, recover(directory, at, found.topicId().get()));
+            directory.partitionDir().forEach((partition, found) -> {
+                if (!assignments.hasDuplicates(partition) && found.topicId().isPresent()) {
+                    pending.put(partition, recover(directory, partition, found.topicId().get()));
                 }
             });
         }
         CompletableFuture<Void> all = CompletableFuture.allOf(pending.values().toArray(CompletableFuture[]::new));
         while (!all.isDone()) {
             try {
-                all.get(OpeningProgress.PROGRESS_NANOS, TimeUnit.NANOSECONDS);
+                all.get(LogOpenProgressLogger.PROGRESS_NANOS, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 long done = pending.values().stream()
                         .filter(CompletableFuture::isDone)
@@ -71,31 +71,31 @@ public final class RecoveredLogs {
                 throw new IllegalStateException(e);
             }
         }
-        pending.forEach((at, log) -> recovered.put(at, log.join()));
+        pending.forEach((partition, log) -> recovered.put(partition, log.join()));
         if (!pending.isEmpty()) {
             LOG.info("Opened the logs of {} partitions.", pending.size());
         }
     }
 
-    private CompletableFuture<Recovered> recover(LogDirectory directory, Partition at, UUID topicId) {
-        OpenInfo info = directory.openInfo(at);
-        long watermark = directory.watermark(at);
+    private CompletableFuture<Recovered> recover(LogDirectory directory, Partition partition, UUID topicId) {
+        OpenInfo info = directory.openInfo(partition);
+        long watermark = directory.watermark(partition);
         return CompletableFuture.supplyAsync(
                 () -> new Recovered(
-                        topicId, partitions.open(directory, at, topicId, LogConfig.DEFAULT, info, watermark)),
+                        topicId, partitions.open(directory, partition, topicId, LogConfig.DEFAULT, info, watermark)),
                 io);
     }
 
     /** Whether the start has opened it. */
-    boolean isOpen(Partition at) {
-        @Nullable Recovered log = recovered.get(at);
-        return log != null && log.result instanceof OpenedLog.Ready;
+    boolean isOpen(Partition partition) {
+        @Nullable Recovered log = recovered.get(partition);
+        return log != null && log.result instanceof LogOpenResult.Ready;
     }
 
     /** What came of opening it, for whoever asks first; a log of another topic is closed. */
     @Nullable
-    OpenedLog take(Partition at, UUID topicId) {
-        @Nullable Recovered ready = recovered.remove(at);
+    LogOpenResult take(Partition partition, UUID topicId) {
+        @Nullable Recovered ready = recovered.remove(partition);
         if (ready != null && ready.topicId.equals(topicId)) {
             return ready.result;
         }
@@ -104,12 +104,12 @@ public final class RecoveredLogs {
     }
 
     /** Nobody will ask for it. */
-    void close(Partition at) {
-        close(recovered.remove(at));
+    void close(Partition partition) {
+        close(recovered.remove(partition));
     }
 
     private static void close(@Nullable Recovered unclaimed) {
-        if (unclaimed != null && unclaimed.result instanceof OpenedLog.Ready(PartitionLog opened, long _)) {
+        if (unclaimed != null && unclaimed.result instanceof LogOpenResult.Ready(PartitionLog opened, long _)) {
             try {
                 opened.close(false);
             } catch (LogException e) {
@@ -122,7 +122,7 @@ public final class RecoveredLogs {
     public List<PartitionLog> takeUnclaimed() {
         List<PartitionLog> logs = new ArrayList<>();
         for (Recovered log : recovered.values()) {
-            if (log.result instanceof OpenedLog.Ready(PartitionLog opened, long _)) {
+            if (log.result instanceof LogOpenResult.Ready(PartitionLog opened, long _)) {
                 logs.add(opened);
             }
         }

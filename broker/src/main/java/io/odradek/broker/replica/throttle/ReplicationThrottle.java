@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * turn. Confined to the control shard, but for {@link #bytesPerSecond}, which is for any thread.
  */
 public final class ReplicationThrottle {
-    private record Part(Shard shard, ShardThrottle throttle) {}
+    private record ShardShare(Shard shard, ShardThrottle throttle) {}
 
-    private record Ask(long bytes, LongConsumer answer) {}
+    private record GrantRequest(long bytes, LongConsumer onGranted) {}
 
     private final Shard control;
-    private final RateBudget budget;
-    private final List<Part> parts = new ArrayList<>();
-    private final ArrayDeque<Ask> asks = new ArrayDeque<>();
-    private long limit = RateBudget.UNLIMITED;
+    private final ByteRateLimiter budget;
+    private final List<ShardShare> shares = new ArrayList<>();
+    private final ArrayDeque<GrantRequest> requests = new ArrayDeque<>();
+    private long limit = ByteRateLimiter.UNLIMITED;
     private Shard.@Nullable Timer timer;
     private volatile RateMeter meter;
 
@@ -29,33 +29,33 @@ public final class ReplicationThrottle {
      */
     ReplicationThrottle(Shard control, int windows, long windowNanos) {
         this.control = control;
-        this.budget = new RateBudget(windows, windowNanos);
+        this.budget = new ByteRateLimiter(windows, windowNanos);
         this.meter = new RateMeter(windows, windowNanos);
     }
 
     /** A shard's part of it; called before anything runs. */
-    public ShardThrottle part(Shard shard) {
+    public ShardThrottle newShardThrottle(Shard shard) {
         ShardThrottle throttle = new ShardThrottle((from, bytes) ->
-                control.execute(() -> ask(bytes, got -> shard.execute(() -> from.granted(got)))));
-        parts.add(new Part(shard, throttle));
+                control.execute(() -> requestGrant(bytes, got -> shard.execute(() -> from.onGranted(got)))));
+        shares.add(new ShardShare(shard, throttle));
         return throttle;
     }
 
-    /** What the configs now say; {@link RateBudget#UNLIMITED} for no quota. */
+    /** What the configs now say; {@link ByteRateLimiter#UNLIMITED} for no quota. */
     void limit(long bytesPerSecond) {
         if (bytesPerSecond == limit) {
             return;
         }
         limit = bytesPerSecond;
         budget.limit(bytesPerSecond, control.nanoTime());
-        for (Part part : parts) {
-            part.shard.execute(() -> part.throttle.limit(bytesPerSecond));
+        for (ShardShare share : shares) {
+            share.shard.execute(() -> share.throttle.limit(bytesPerSecond));
         }
         serve();
     }
 
-    private void ask(long bytes, LongConsumer answer) {
-        asks.add(new Ask(bytes, answer));
+    private void requestGrant(long bytes, LongConsumer onGranted) {
+        requests.add(new GrantRequest(bytes, onGranted));
         serve();
     }
 
@@ -65,13 +65,13 @@ public final class ReplicationThrottle {
             timer = null;
         }
         long now = control.nanoTime();
-        for (Ask next = asks.peek(); next != null && budget.allows(next.bytes, now); next = asks.peek()) {
-            asks.remove();
+        for (GrantRequest next = requests.peek(); next != null && budget.allows(next.bytes, now); next = requests.peek()) {
+            requests.remove();
             budget.take(next.bytes, now);
             meter = meter.plus(next.bytes, now);
-            next.answer.accept(next.bytes);
+            next.onGranted.accept(next.bytes);
         }
-        @Nullable Ask waiting = asks.peek();
+        @Nullable GrantRequest waiting = requests.peek();
         if (waiting != null) {
             timer = control.schedule(this::serve, budget.nanosUntil(waiting.bytes, now));
         }

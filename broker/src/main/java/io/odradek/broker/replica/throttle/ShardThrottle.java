@@ -17,19 +17,19 @@ public final class ShardThrottle {
     private static final long GRANT_BYTES_MAX = 1 << 20;
     private static final int GRANTS_PER_SECOND = 10;
 
-    private final ObjLongConsumer<ShardThrottle> ask;
-    private final Map<Object, Runnable> held = new LinkedHashMap<>();
+    private final ObjLongConsumer<ShardThrottle> grantRequester;
+    private final Map<Object, Runnable> waiters = new LinkedHashMap<>();
     private boolean limited;
     private long grantBytes;
     private long granted;
-    private boolean asked;
+    private boolean grantRequested;
     private boolean releasing;
 
     /**
-     * @param ask asks for so many bytes; {@link #granted} answers
+     * @param grantRequester asks for so many bytes; {@link #onGranted} answers
      */
-    ShardThrottle(ObjLongConsumer<ShardThrottle> ask) {
-        this.ask = ask;
+    ShardThrottle(ObjLongConsumer<ShardThrottle> grantRequester) {
+        this.grantRequester = grantRequester;
     }
 
     /** Whether there is a quota at all. */
@@ -38,7 +38,7 @@ public final class ShardThrottle {
     }
 
     void limit(long bytesPerSecond) {
-        limited = bytesPerSecond != RateBudget.UNLIMITED;
+        limited = bytesPerSecond != ByteRateLimiter.UNLIMITED;
         grantBytes = Math.clamp(bytesPerSecond / GRANTS_PER_SECOND, 1, GRANT_BYTES_MAX);
         if (!limited) {
             granted = 0;
@@ -47,37 +47,37 @@ public final class ShardThrottle {
     }
 
     /** How many bytes may pass now; 0 or less: whoever wants to is to be held back. */
-    public long room() {
+    public long available() {
         return limited ? granted : Long.MAX_VALUE;
     }
 
-    public void passed(long bytes) {
+    public void consume(long bytes) {
         if (limited) {
             granted -= bytes;
         }
     }
 
     /** What was set apart and not used; less than 0 for what was used beyond it. */
-    public void giveBack(long bytes) {
-        passed(-bytes);
+    public void refund(long bytes) {
+        consume(-bytes);
     }
 
     /**
      * Runs {@code release} once there is room, in its turn and never at once. It may pass what the
      * room allows, or hold back anew.
      */
-    public void hold(Object who, Runnable release) {
-        held.putIfAbsent(who, release);
-        askForMore();
+    public void await(Object key, Runnable release) {
+        waiters.putIfAbsent(key, release);
+        requestGrant();
     }
 
     /** Does not wait any more. */
-    public void forget(Object who) {
-        held.remove(who);
+    public void cancel(Object key) {
+        waiters.remove(key);
     }
 
-    void granted(long bytes) {
-        asked = false;
+    void onGranted(long bytes) {
+        grantRequested = false;
         if (limited) {
             granted += bytes;
         }
@@ -88,20 +88,20 @@ public final class ShardThrottle {
         // Who is held back anew while others are released waits for the next grant, which is asked
         // for when all is known that it has to make up for.
         releasing = true;
-        for (int turns = held.size(); turns > 0 && room() > 0 && !held.isEmpty(); turns--) {
-            Iterator<Runnable> first = held.values().iterator();
+        for (int remaining = waiters.size(); remaining > 0 && available() > 0 && !waiters.isEmpty(); remaining--) {
+            Iterator<Runnable> first = waiters.values().iterator();
             Runnable next = first.next();
             first.remove();
             next.run();
         }
         releasing = false;
-        askForMore();
+        requestGrant();
     }
 
-    private void askForMore() {
-        if (!asked && !releasing && !held.isEmpty()) {
-            asked = true;
-            ask.accept(this, Math.max(0, grantBytes - granted));
+    private void requestGrant() {
+        if (!grantRequested && !releasing && !waiters.isEmpty()) {
+            grantRequested = true;
+            grantRequester.accept(this, Math.max(0, grantBytes - granted));
         }
     }
 }

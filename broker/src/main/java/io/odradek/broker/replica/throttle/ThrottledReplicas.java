@@ -19,13 +19,13 @@ public record ThrottledReplicas(boolean all, Set<String> pairs) {
         }
         Set<String> pairs = new HashSet<>();
         for (String item : items) {
-            pairs.add(plain(item));
+            pairs.add(normalize(item));
         }
         return new ThrottledReplicas(pairs.contains("*"), Set.copyOf(pairs));
     }
 
     /** The same without leading zeros, which the rules for the config allow. */
-    private static String plain(String item) {
+    private static String normalize(String item) {
         return item.strip().replaceAll("\\b0+(?=\\d)", "");
     }
 

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 
 final class ShareApiTest implements Responder {
     private final MetadataView metadata = new MetadataView();
-    private ErrorCode answer = ErrorCode.NONE;
+    private ErrorCode lastError = ErrorCode.NONE;
 
     @Test
-    void shareGroupsAreOffOnlyWhenMetadataSaysSo() {
+    void shareGroupsAreDisabledOnlyIfMetadataDisablesThem() {
         assertEquals(ErrorCode.NOT_COORDINATOR, heartbeat());
         ClusterImage without = ClusterImage.EMPTY.apply(1, 1, List.of(ImageRecords.feature("metadata.version", 33)));
         metadata.publish(ImageDelta.between(metadata.current(), without));
@@ -36,18 +36,18 @@ final class ShareApiTest implements Responder {
                 version,
                 version,
                 metadata,
-                (_, request, to) -> to.reply(ShareGroups.heartbeatRefusal(request, ErrorCode.NOT_COORDINATOR, null)),
-                ShareGroups::heartbeatRefusal);
+                (_, request, to) -> to.reply(ShareGroupHandlers.heartbeatError(request, ErrorCode.NOT_COORDINATOR, null)),
+                ShareGroupHandlers::heartbeatError);
         api.handle(
                 new RequestContext(version, "client", "127.0.0.1", "User:ANONYMOUS", "PLAINTEXT", new ManualShard()),
                 new ShareGroupHeartbeatRequest("group", "member", 0, null, List.of("queue")),
                 this);
-        return answer;
+        return lastError;
     }
 
     @Override
     public void reply(Response response) {
-        answer = ErrorCode.forCode(((ShareGroupHeartbeatResponse) response).errorCode());
+        lastError = ErrorCode.forCode(((ShareGroupHeartbeatResponse) response).errorCode());
     }
 
     @Override
@@ -56,7 +56,7 @@ final class ShareApiTest implements Responder {
     }
 
     @Override
-    public void close(String why) {
-        throw new AssertionError(why);
+    public void close(String reason) {
+        throw new AssertionError(reason);
     }
 }

@@ -18,11 +18,11 @@ final class AssignmentEpochTest {
     @BeforeEach
     void sharePartitions() {
         coordinator.metadata(Topics.image(Map.of("t", 4)));
-        a.beat();
-        b.beat();
-        a.beat();
-        assertEquals(3, a.beat().memberEpoch());
-        b.beat();
+        a.heartbeat();
+        b.heartbeat();
+        a.heartbeat();
+        assertEquals(3, a.heartbeat().memberEpoch());
+        b.heartbeat();
         assertEquals("t-0 t-1", a.owned());
         assertEquals("t-2 t-3", b.owned());
     }
@@ -46,20 +46,20 @@ final class AssignmentEpochTest {
     }
 
     @Test
-    void whatAMemberKeepsItMayCommitWithTheEpochInWhichItGotIt() {
+    void retainedPartitionAcceptsTheEpochOfItsAssignment() {
         check();
     }
 
     @Test
-    void anotherCoordinatorKnowsSinceWhenToo() {
+    void assignmentEpochsSurviveAFailover() {
         coordinator.failOver();
         check();
     }
 
     @Test
-    void whatIsBeingGivenUpMayBeCommittedToTheEnd() {
-        new ConsumerClient(coordinator, "C", "t").beat();
-        a.beat();
+    void partitionsPendingRevocationCanStillBeCommitted() {
+        new ConsumerClient(coordinator, "C", "t").heartbeat();
+        a.heartbeat();
         assertEquals(ErrorCode.NONE, commit("A", 2, 0));
         assertEquals(ErrorCode.NONE, commit("A", 2, 1));
     }
@@ -67,13 +67,13 @@ final class AssignmentEpochTest {
     @Test
     void aPartitionThatWasRevokedAndRegainedRefusesCommitsFromBefore() {
         b.leave(-1);
-        int before = a.beat().memberEpoch();
+        int before = a.heartbeat().memberEpoch();
         ConsumerClient c = new ConsumerClient(coordinator, "C", "t");
-        c.beat();
-        a.beat();
+        c.heartbeat();
+        a.heartbeat();
         assertEquals("t-0 t-1", a.owned());
         c.leave(-1);
-        a.beat();
+        a.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", a.owned());
         assertEquals(ErrorCode.NONE, commit("A", before, 0));
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", before, 3));

@@ -45,7 +45,7 @@ final class ClassicClient {
         this.coordinator = coordinator;
     }
 
-    static ClassicClient fixed(TestCoordinator coordinator, String instanceId) {
+    static ClassicClient staticMember(TestCoordinator coordinator, String instanceId) {
         ClassicClient client = new ClassicClient(coordinator);
         client.instanceId = instanceId;
         return client;
@@ -66,8 +66,8 @@ final class ClassicClient {
         return bytes.flip();
     }
 
-    Answer<JoinGroupResponse> join() {
-        return coordinator.ask(
+    CapturedResponse<JoinGroupResponse> join() {
+        return coordinator.submit(
                 joinVersion, (to, from, reply, now, out) -> to.joinGroup(from, joinRequest(), reply, now, out));
     }
 
@@ -84,31 +84,31 @@ final class ClassicClient {
     }
 
     /** As often as it takes to be parked or refused: a new member is sent back with its id. */
-    Answer<JoinGroupResponse> joinFully() {
-        Answer<JoinGroupResponse> answer = join();
-        if (answer.isThere() && answer.get().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
-            memberId = answer.get().memberId();
+    CapturedResponse<JoinGroupResponse> joinFully() {
+        CapturedResponse<JoinGroupResponse> response = join();
+        if (response.isDone() && response.get().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
+            memberId = response.get().memberId();
             return join();
         }
-        return answer;
+        return response;
     }
 
     /** Takes over what a successful join says. */
-    JoinGroupResponse joined(Answer<JoinGroupResponse> answer) {
-        JoinGroupResponse response = answer.get();
-        if (response.errorCode() != 0) {
-            throw new AssertionError(ErrorCode.forCode(response.errorCode()));
+    JoinGroupResponse joined(CapturedResponse<JoinGroupResponse> captured) {
+        JoinGroupResponse joinResponse = captured.get();
+        if (joinResponse.errorCode() != 0) {
+            throw new AssertionError(ErrorCode.forCode(joinResponse.errorCode()));
         }
-        memberId = response.memberId();
-        generation = response.generationId();
-        return response;
+        memberId = joinResponse.memberId();
+        generation = joinResponse.generationId();
+        return joinResponse;
     }
 
     boolean leads(JoinGroupResponse joined) {
         return joined.leader().equals(memberId);
     }
 
-    Answer<SyncGroupResponse> sync(Map<String, String> assignments) {
+    CapturedResponse<SyncGroupResponse> sync(Map<String, String> assignments) {
         return sync(SyncGroupRequest.builder()
                 .groupId(GROUP)
                 .generationId(generation)
@@ -120,8 +120,8 @@ final class ClassicClient {
                 .build());
     }
 
-    Answer<SyncGroupResponse> sync(SyncGroupRequest request) {
-        return coordinator.ask(5, (to, from, reply, now, out) -> to.syncGroup(from, request, reply, now, out));
+    CapturedResponse<SyncGroupResponse> sync(SyncGroupRequest request) {
+        return coordinator.submit(5, (to, from, reply, now, out) -> to.syncGroup(from, request, reply, now, out));
     }
 
     ErrorCode heartbeat() {
@@ -132,7 +132,7 @@ final class ClassicClient {
                 .groupInstanceId(instanceId)
                 .build();
         return ErrorCode.forCode(coordinator
-                .ask(4, (Request<HeartbeatResponse>)
+                .submit(4, (Request<HeartbeatResponse>)
                         (to, from, reply, now, out) -> to.heartbeat(from, request, reply, now, out))
                 .get()
                 .errorCode());
@@ -152,7 +152,7 @@ final class ClassicClient {
                 .members(List.of(members))
                 .build();
         return coordinator
-                .<LeaveGroupResponse>ask(
+                .<LeaveGroupResponse>submit(
                         5, (to, from, reply, now, out) -> to.leaveGroup(from, request, reply, now, out))
                 .get();
     }

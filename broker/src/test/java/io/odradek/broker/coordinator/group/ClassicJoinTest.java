@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class ClassicJoinTest {
     private TestCoordinator coordinator = new TestCoordinator();
 
-    private static void assertError(ErrorCode expected, Answer<JoinGroupResponse> answer) {
-        assertEquals(expected, ErrorCode.forCode(answer.get().errorCode()));
+    private static void assertError(ErrorCode expected, CapturedResponse<JoinGroupResponse> response) {
+        assertEquals(expected, ErrorCode.forCode(response.get().errorCode()));
     }
 
     private ClassicClient client() {
@@ -25,27 +25,27 @@ class ClassicJoinTest {
     }
 
     @Test
-    void newMemberIsSentBackWithAnIdSinceVersion4() {
+    void newMemberGetsMemberIdRequiredSinceVersion4() {
         ClassicClient client = client();
-        Answer<JoinGroupResponse> first = client.join();
+        CapturedResponse<JoinGroupResponse> first = client.join();
         assertError(ErrorCode.MEMBER_ID_REQUIRED, first);
         assertTrue(first.get().memberId().matches("client-[0-9a-f-]{36}"));
         client.memberId = first.get().memberId();
-        Answer<JoinGroupResponse> second = client.join();
-        assertFalse(second.isThere());
-        coordinator.pass(3_000);
+        CapturedResponse<JoinGroupResponse> second = client.join();
+        assertFalse(second.isDone());
+        coordinator.advanceMs(3_000);
         assertEquals(first.get().memberId(), client.joined(second).memberId());
     }
 
     @Test
-    void everyVersionFrom0IsAnsweredInItsOwnShape() {
+    void everyVersionGetsAValidResponse() {
         for (int version = 0; version <= 9; version++) {
             coordinator = new TestCoordinator();
             ClassicClient client = client();
             client.joinVersion = version;
-            Answer<JoinGroupResponse> answer = client.joinFully();
-            coordinator.pass(3_000);
-            JoinGroupResponse joined = client.joined(answer);
+            CapturedResponse<JoinGroupResponse> response = client.joinFully();
+            coordinator.advanceMs(3_000);
+            JoinGroupResponse joined = client.joined(response);
             assertEquals(1, joined.generationId());
             assertEquals("range", joined.protocolName());
             assertTrue(client.leads(joined));
@@ -54,7 +54,7 @@ class ClassicJoinTest {
     }
 
     @Test
-    void refusalsOfEveryVersionCanBeWritten() {
+    void errorResponsesSerializeInEveryVersion() {
         for (int version = 0; version <= 9; version++) {
             ClassicClient client = client();
             client.joinVersion = version;
@@ -74,45 +74,45 @@ class ClassicJoinTest {
 
     @Test
     void emptyGroupIdIsRefused() {
-        Answer<JoinGroupResponse> answer = coordinator.ask(
+        CapturedResponse<JoinGroupResponse> response = coordinator.submit(
                 9,
                 (to, from, reply, now, out) -> to.joinGroup(
                         from, client().joinRequest().toBuilder().groupId("").build(), reply, now, out));
-        assertError(ErrorCode.INVALID_GROUP_ID, answer);
+        assertError(ErrorCode.INVALID_GROUP_ID, response);
     }
 
     @Test
-    void memberThatNeverComesBackWithItsIdIsForgottenAfterItsSession() {
+    void pendingMemberExpiresAfterItsSessionTimeout() {
         ClassicClient gone = client();
         gone.memberId = gone.join().get().memberId();
-        coordinator.pass(ClassicClient.SESSION_MS);
+        coordinator.advanceMs(ClassicClient.SESSION_MS);
         assertError(ErrorCode.UNKNOWN_MEMBER_ID, gone.join());
     }
 
     @Test
-    void emptyGroupGathersFor3SecondsAfterTheLastNewcomerUpToTheRebalanceTimeout() {
+    void emptyGroupWaits3SecondsAfterTheLastJoinUpToTheRebalanceTimeout() {
         ClassicClient first = client();
         first.rebalanceTimeoutMs = 7_000;
-        Answer<JoinGroupResponse> answer = first.joinFully();
+        CapturedResponse<JoinGroupResponse> response = first.joinFully();
         for (int second = 0; second < 3; second++) {
-            coordinator.pass(2_000);
+            coordinator.advanceMs(2_000);
             ClassicClient next = client();
             next.rebalanceTimeoutMs = 7_000;
             next.joinFully();
         }
-        coordinator.pass(999);
-        assertFalse(answer.isThere());
-        coordinator.pass(1);
-        assertEquals(4, first.joined(answer).members().size());
+        coordinator.advanceMs(999);
+        assertFalse(response.isDone());
+        coordinator.advanceMs(1);
+        assertEquals(4, first.joined(response).members().size());
     }
 
     @Test
-    void withoutNewcomersTheFirstGenerationBeginsAfterTheDelay() {
-        Answer<JoinGroupResponse> answer = client().joinFully();
-        coordinator.pass(2_999);
-        assertFalse(answer.isThere());
-        coordinator.pass(1);
-        assertTrue(answer.isThere());
+    void withoutFurtherJoinsTheFirstGenerationBeginsAfterTheDelay() {
+        CapturedResponse<JoinGroupResponse> response = client().joinFully();
+        coordinator.advanceMs(2_999);
+        assertFalse(response.isDone());
+        coordinator.advanceMs(1);
+        assertTrue(response.isDone());
     }
 
     @Test
@@ -135,33 +135,33 @@ class ClassicJoinTest {
         ClassicClient connector = client();
         connector.protocolType = "connect";
         assertError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, connector.join());
-        ClassicClient stranger = client();
-        stranger.protocols = List.of(ClassicClient.protocol("sticky", "t"));
-        assertError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, stranger.join());
-        ClassicClient mute = client();
-        mute.protocols = List.of();
-        assertError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, mute.join());
+        ClassicClient incompatible = client();
+        incompatible.protocols = List.of(ClassicClient.protocol("sticky", "t"));
+        assertError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, incompatible.join());
+        ClassicClient withoutProtocols = client();
+        withoutProtocols.protocols = List.of();
+        assertError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, withoutProtocols.join());
     }
 
     @Test
-    void strategyWithMostVotesAmongThoseAllKnowIsChosen() {
-        List<List<String>> wishes = List.of(
+    void commonStrategyWithMostVotesIsChosen() {
+        List<List<String>> preferences = List.of(
                 List.of("only-mine", "range", "sticky"), List.of("sticky", "range"), List.of("sticky", "range"));
         ClassicClient leader = client();
-        Answer<JoinGroupResponse> answer = null;
-        for (List<String> wish : wishes) {
-            ClassicClient client = answer == null ? leader : client();
+        CapturedResponse<JoinGroupResponse> response = null;
+        for (List<String> preference : preferences) {
+            ClassicClient client = response == null ? leader : client();
             client.protocols =
-                    wish.stream().map(name -> ClassicClient.protocol(name, "t")).toList();
-            Answer<JoinGroupResponse> own = client.joinFully();
-            answer = answer == null ? own : answer;
+                    preference.stream().map(name -> ClassicClient.protocol(name, "t")).toList();
+            CapturedResponse<JoinGroupResponse> own = client.joinFully();
+            response = response == null ? own : response;
         }
-        coordinator.pass(6_000);
-        assertEquals("sticky", leader.joined(Objects.requireNonNull(answer)).protocolName());
+        coordinator.advanceMs(6_000);
+        assertEquals("sticky", leader.joined(Objects.requireNonNull(response)).protocolName());
     }
 
     @Test
-    void fullGroupTakesNobodyButKeepsItsMembers() {
+    void fullGroupRejectsNewMembersButKeepsItsOwn() {
         coordinator = new TestCoordinator(settings(0, 1));
         ClassicClient member = client();
         member.joined(member.joinFully());
@@ -171,15 +171,15 @@ class ClassicJoinTest {
     }
 
     @Test
-    void clientThatAsksAgainGetsTheSameGenerationAndTheFormerRequestAnAnswer() {
+    void retriedJoinGetsTheSameGenerationAndTheEarlierRequestAResponse() {
         ClassicClient client = client();
-        Answer<JoinGroupResponse> first = client.joinFully();
-        Answer<JoinGroupResponse> again = client.join();
+        CapturedResponse<JoinGroupResponse> first = client.joinFully();
+        CapturedResponse<JoinGroupResponse> again = client.join();
         assertError(ErrorCode.REBALANCE_IN_PROGRESS, first);
-        coordinator.pass(3_000);
+        coordinator.advanceMs(3_000);
         client.joined(again);
-        JoinGroupResponse lostAndAskedAgain = client.join().get();
-        assertEquals(1, lostAndAskedAgain.generationId());
-        assertEquals(1, lostAndAskedAgain.members().size());
+        JoinGroupResponse retried = client.join().get();
+        assertEquals(1, retried.generationId());
+        assertEquals(1, retried.members().size());
     }
 }

@@ -25,20 +25,20 @@ class ClassicRebalanceTest {
     private final ClassicClient leader = new ClassicClient(coordinator);
     private final ClassicClient follower = new ClassicClient(coordinator);
 
-    private static ErrorCode error(Answer<SyncGroupResponse> answer) {
-        return ErrorCode.forCode(answer.get().errorCode());
+    private static ErrorCode error(CapturedResponse<SyncGroupResponse> response) {
+        return ErrorCode.forCode(response.get().errorCode());
     }
 
-    private static String part(Answer<SyncGroupResponse> answer) {
-        assertEquals(ErrorCode.NONE, error(answer));
-        return ClassicClient.text(answer.get().assignment());
+    private static String assignmentOf(CapturedResponse<SyncGroupResponse> response) {
+        assertEquals(ErrorCode.NONE, error(response));
+        return ClassicClient.text(response.get().assignment());
     }
 
     /** Two members in generation 2, assigned. */
     private void stable() {
         leader.joined(leader.joinFully());
         leader.sync(Map.of(leader.memberId, "all"));
-        Answer<JoinGroupResponse> second = follower.joinFully();
+        CapturedResponse<JoinGroupResponse> second = follower.joinFully();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, leader.heartbeat());
         leader.joined(leader.join());
         follower.joined(second);
@@ -46,11 +46,11 @@ class ClassicRebalanceTest {
     }
 
     private void assign() {
-        Answer<SyncGroupResponse> waiting = follower.sync(Map.of());
-        assertFalse(waiting.isThere());
-        Answer<SyncGroupResponse> own = leader.sync(Map.of(leader.memberId, "left", follower.memberId, "right"));
-        assertEquals("left", part(own));
-        assertEquals("right", part(waiting));
+        CapturedResponse<SyncGroupResponse> waiting = follower.sync(Map.of());
+        assertFalse(waiting.isDone());
+        CapturedResponse<SyncGroupResponse> own = leader.sync(Map.of(leader.memberId, "left", follower.memberId, "right"));
+        assertEquals("left", assignmentOf(own));
+        assertEquals("right", assignmentOf(waiting));
     }
 
     private GroupMetadataValue logged() {
@@ -60,7 +60,7 @@ class ClassicRebalanceTest {
     }
 
     @Test
-    void secondMemberRebalancesTheGroupAndBothGetTheirPart() {
+    void secondMemberRebalancesTheGroupAndBothGetTheirAssignment() {
         stable();
         assertEquals(2, leader.generation);
         assertEquals(ErrorCode.NONE, leader.heartbeat());
@@ -68,23 +68,23 @@ class ClassicRebalanceTest {
     }
 
     @Test
-    void onlyTheLeaderLearnsWhoTheOthersAre() {
+    void onlyTheLeaderReceivesTheMemberList() {
         leader.joined(leader.joinFully());
         leader.sync(Map.of());
-        Answer<JoinGroupResponse> second = follower.joinFully();
+        CapturedResponse<JoinGroupResponse> second = follower.joinFully();
         assertEquals(2, leader.joined(leader.join()).members().size());
         assertEquals(List.of(), follower.joined(second).members());
         assertEquals(leader.memberId, second.get().leader());
     }
 
     @Test
-    void assignmentIsAnsweredOnlyOnceItIsCommitted() {
+    void assignmentIsSentOnlyOnceItIsCommitted() {
         leader.joined(leader.joinFully());
         coordinator.holdCommits();
-        Answer<SyncGroupResponse> sync = leader.sync(Map.of(leader.memberId, "all"));
-        assertFalse(sync.isThere());
+        CapturedResponse<SyncGroupResponse> sync = leader.sync(Map.of(leader.memberId, "all"));
+        assertFalse(sync.isDone());
         coordinator.releaseCommits();
-        assertEquals("all", part(sync));
+        assertEquals("all", assignmentOf(sync));
         assertEquals(1, logged().generation());
         assertEquals("range", logged().protocol());
         assertEquals(leader.memberId, logged().leader());
@@ -93,13 +93,13 @@ class ClassicRebalanceTest {
     }
 
     @Test
-    void whoAsksTwiceForItsPartGetsItAgain() {
+    void repeatedSyncReturnsTheSameAssignment() {
         stable();
-        assertEquals("right", part(follower.sync(Map.of())));
+        assertEquals("right", assignmentOf(follower.sync(Map.of())));
     }
 
     @Test
-    void syncOfAStrangerOrOfAnotherGenerationIsRefused() {
+    void syncFromAnUnknownMemberOrAnotherGenerationIsRejected() {
         leader.joined(leader.joinFully());
         leader.generation = 7;
         assertEquals(ErrorCode.ILLEGAL_GENERATION, error(leader.sync(Map.of())));
@@ -123,36 +123,36 @@ class ClassicRebalanceTest {
                 ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 error(leader.sync(
                         request.protocolType("consumer").protocolName("x").build())));
-        Answer<SyncGroupResponse> right =
+        CapturedResponse<SyncGroupResponse> right =
                 leader.sync(request.protocolName("range").build());
         assertEquals("consumer", right.get().protocolType());
         assertEquals("range", right.get().protocolName());
     }
 
     @Test
-    void syncDuringARebalanceSaysSo() {
+    void syncDuringARebalanceGetsRebalanceInProgress() {
         stable();
         new ClassicClient(coordinator).joinFully();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, error(leader.sync(Map.of())));
     }
 
     @Test
-    void memberThatWaitsForItsPartIsToldOfANewRebalance() {
+    void parkedSyncFailsWhenANewRebalanceBegins() {
         stable();
         leader.joined(joinBoth());
-        Answer<SyncGroupResponse> waiting = follower.sync(Map.of());
+        CapturedResponse<SyncGroupResponse> waiting = follower.sync(Map.of());
         new ClassicClient(coordinator).joinFully();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, error(waiting));
     }
 
-    private Answer<JoinGroupResponse> joinBoth() {
-        Answer<JoinGroupResponse> first = leader.join();
+    private CapturedResponse<JoinGroupResponse> joinBoth() {
+        CapturedResponse<JoinGroupResponse> first = leader.join();
         follower.joined(follower.join());
         return first;
     }
 
     @Test
-    void leaderThatJoinsAgainRebalancesButAFollowerThatWantsTheSameDoesNot() {
+    void rejoiningLeaderRebalancesButAnUnchangedFollowerDoesNot() {
         stable();
         assertEquals(2, follower.joined(follower.join()).generationId());
         assertEquals(ErrorCode.NONE, leader.heartbeat());
@@ -161,10 +161,10 @@ class ClassicRebalanceTest {
     }
 
     @Test
-    void followerThatWantsOtherTopicsRebalances() {
+    void followerWithANewSubscriptionRebalances() {
         stable();
         follower.protocols = List.of(ClassicClient.protocol("range", "other"));
-        assertFalse(follower.join().isThere());
+        assertFalse(follower.join().isDone());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, leader.heartbeat());
     }
 
@@ -177,40 +177,40 @@ class ClassicRebalanceTest {
     }
 
     @Test
-    void memberThatIsNotHeardOfIsOutAfterItsSession() {
+    void memberWithoutHeartbeatsIsRemovedAfterItsSessionTimeout() {
         stable();
-        coordinator.pass(6_000);
+        coordinator.advanceMs(6_000);
         assertEquals(ErrorCode.NONE, leader.heartbeat());
-        coordinator.pass(4_000);
+        coordinator.advanceMs(4_000);
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, leader.heartbeat());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, follower.heartbeat());
         assertEquals(3, leader.joined(leader.join()).generationId());
     }
 
     @Test
-    void memberThatDoesNotJoinAgainIsOutAfterTheRebalanceTimeout() {
+    void memberThatDoesNotRejoinIsRemovedAfterTheRebalanceTimeout() {
         stable();
         ClassicClient third = new ClassicClient(coordinator);
-        Answer<JoinGroupResponse> late = third.joinFully();
-        Answer<JoinGroupResponse> again = leader.join();
+        CapturedResponse<JoinGroupResponse> late = third.joinFully();
+        CapturedResponse<JoinGroupResponse> again = leader.join();
         for (int second = 0; second < 59; second += 5) {
-            coordinator.pass(5_000 - (second == 55 ? 1 : 0));
+            coordinator.advanceMs(5_000 - (second == 55 ? 1 : 0));
             assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, follower.heartbeat());
         }
-        assertFalse(again.isThere());
-        coordinator.pass(1);
+        assertFalse(again.isDone());
+        coordinator.advanceMs(1);
         assertEquals(2, leader.joined(again).members().size());
         third.joined(late);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, follower.heartbeat());
     }
 
     @Test
-    void memberThatNeverAsksForItsPartIsOutAfterTheRebalanceTimeout() {
+    void memberThatNeverSyncsIsRemovedAfterTheRebalanceTimeout() {
         stable();
         leader.joined(joinBoth());
         leader.sync(Map.of());
         for (int n = 0; n < 12; n++) {
-            coordinator.pass(5_000);
+            coordinator.advanceMs(5_000);
             follower.heartbeat();
             leader.heartbeat();
         }
@@ -222,8 +222,8 @@ class ClassicRebalanceTest {
     void leaderThatDiesBeforeItAssignsIsReplaced() {
         stable();
         leader.joined(joinBoth());
-        Answer<SyncGroupResponse> waiting = follower.sync(Map.of());
-        coordinator.pass(ClassicClient.SESSION_MS);
+        CapturedResponse<SyncGroupResponse> waiting = follower.sync(Map.of());
+        coordinator.advanceMs(ClassicClient.SESSION_MS);
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, error(waiting));
         assertTrue(follower.leads(follower.joined(follower.join())));
     }
@@ -232,12 +232,12 @@ class ClassicRebalanceTest {
     void memberWhoseJoinIsParkedDoesNotExpire() {
         stable();
         leader.rebalanceTimeoutMs = 600_000;
-        Answer<JoinGroupResponse> parked = leader.join();
+        CapturedResponse<JoinGroupResponse> parked = leader.join();
         for (int n = 0; n < 10; n++) {
-            coordinator.pass(9_000);
+            coordinator.advanceMs(9_000);
             assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, follower.heartbeat());
         }
-        assertFalse(parked.isThere());
+        assertFalse(parked.isDone());
         follower.joined(follower.join());
         leader.joined(parked);
     }
@@ -253,20 +253,20 @@ class ClassicRebalanceTest {
     }
 
     @Test
-    void everyoneWhoIsNamedGetsAnAnswerToALeave() {
+    void leaveResponseHasAResultForEachNamedMember() {
         stable();
-        LeaveGroupResponse answer = leader.leave(
+        LeaveGroupResponse response = leader.leave(
                 MemberIdentity.builder().memberId(follower.memberId).build(),
                 MemberIdentity.builder().memberId("stranger").build());
         assertEquals(
                 List.of(ErrorCode.NONE.code(), ErrorCode.UNKNOWN_MEMBER_ID.code()),
-                answer.members().stream().map(m -> m.errorCode()).toList());
-        assertEquals(0, answer.errorCode());
+                response.members().stream().map(m -> m.errorCode()).toList());
+        assertEquals(0, response.errorCode());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, leader.heartbeat());
     }
 
     @Test
-    void leaveOfOneMemberIsAnsweredInTheShapeOfVersion2() {
+    void leaveOfOneMemberGetsAVersion2Response() {
         stable();
         assertEquals(0, leaveBefore3(follower.memberId).errorCode());
         assertEquals(
@@ -276,7 +276,7 @@ class ClassicRebalanceTest {
 
     private LeaveGroupResponse leaveBefore3(String memberId) {
         return coordinator
-                .<LeaveGroupResponse>ask(
+                .<LeaveGroupResponse>submit(
                         2,
                         (to, from, reply, now, out) -> to.leaveGroup(
                                 from,
@@ -291,32 +291,32 @@ class ClassicRebalanceTest {
     }
 
     @Test
-    void memberThatOnlyHasAnIdMayLeaveAndTheOthersGoOn() {
+    void pendingMemberMayLeaveAndTheRebalanceCompletes() {
         stable();
         ClassicClient third = new ClassicClient(coordinator);
         third.memberId = third.join().get().memberId();
-        Answer<JoinGroupResponse> waiting = joinBothButPending();
-        assertFalse(waiting.isThere());
+        CapturedResponse<JoinGroupResponse> waiting = joinBothButPending();
+        assertFalse(waiting.isDone());
         third.leave();
         leader.joined(waiting);
     }
 
-    private Answer<JoinGroupResponse> joinBothButPending() {
-        Answer<JoinGroupResponse> first = leader.join();
-        assertFalse(follower.join().isThere(), "one more is expected back");
+    private CapturedResponse<JoinGroupResponse> joinBothButPending() {
+        CapturedResponse<JoinGroupResponse> first = leader.join();
+        assertFalse(follower.join().isDone(), "one more is expected back");
         return first;
     }
 
     @Test
-    void livingGroupGoesOnWithAnotherCoordinatorAsIfNothingHadBeen() {
+    void stableGroupSurvivesAFailoverWithoutARebalance() {
         stable();
         coordinator.failOver();
         assertEquals(ErrorCode.NONE, leader.heartbeat());
         assertEquals(ErrorCode.NONE, follower.heartbeat());
-        assertEquals("right", part(follower.sync(Map.of())));
-        coordinator.pass(9_999);
+        assertEquals("right", assignmentOf(follower.sync(Map.of())));
+        coordinator.advanceMs(9_999);
         assertEquals(ErrorCode.NONE, leader.heartbeat());
-        coordinator.pass(1);
+        coordinator.advanceMs(1);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, follower.heartbeat(), "sessions go on too");
     }
 
@@ -326,26 +326,26 @@ class ClassicRebalanceTest {
         leader.joined(joinBoth());
         coordinator.failOver();
         assertEquals(ErrorCode.ILLEGAL_GENERATION, leader.heartbeat());
-        Answer<JoinGroupResponse> first = leader.join();
+        CapturedResponse<JoinGroupResponse> first = leader.join();
         follower.joined(follower.join());
         assertEquals(3, leader.joined(first).generationId());
         assign();
     }
 
     @Test
-    void assignmentThatWasNotCommittedNeverWas() {
+    void uncommittedAssignmentIsLostInAFailover() {
         stable();
         leader.joined(joinBoth());
         coordinator.holdCommits();
-        Answer<SyncGroupResponse> lost = leader.sync(Map.of(leader.memberId, "lost"));
+        CapturedResponse<SyncGroupResponse> lost = leader.sync(Map.of(leader.memberId, "lost"));
         coordinator.failOver();
-        assertFalse(lost.isThere());
+        assertFalse(lost.isDone());
         leader.generation = 2;
-        assertEquals("left", part(leader.sync(Map.of())));
+        assertEquals("left", assignmentOf(leader.sync(Map.of())));
     }
 
     @Test
-    void groupOfTheOldestRecordFormatGoesOn() {
+    void groupInTheOldestRecordFormatIsLoaded() {
         coordinator.write(CoordinatorRecord.of(
                 new GroupMetadataKey(ClassicClient.GROUP),
                 GroupMetadataValue.builder()
@@ -366,8 +366,8 @@ class ClassicRebalanceTest {
         leader.memberId = "m";
         leader.generation = 7;
         assertEquals(ErrorCode.NONE, leader.heartbeat());
-        assertEquals("all", part(leader.sync(Map.of())));
-        coordinator.pass(ClassicClient.SESSION_MS);
+        assertEquals("all", assignmentOf(leader.sync(Map.of())));
+        coordinator.advanceMs(ClassicClient.SESSION_MS);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, leader.heartbeat());
     }
 }

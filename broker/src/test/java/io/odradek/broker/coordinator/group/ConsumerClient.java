@@ -27,33 +27,33 @@ final class ConsumerClient {
         this.self = self;
     }
 
-    static ConsumerClient fixed(TestCoordinator coordinator, String memberId, String instanceId) {
+    static ConsumerClient staticMember(TestCoordinator coordinator, String memberId, String instanceId) {
         return new ConsumerClient(coordinator, new SimulatedConsumer(GROUP, memberId, instanceId, List.of("t")));
     }
 
-    static Answer<ConsumerGroupHeartbeatResponse> ask(
+    static CapturedResponse<ConsumerGroupHeartbeatResponse> send(
             TestCoordinator coordinator, int version, ConsumerGroupHeartbeatRequest request) {
-        return coordinator.ask(
+        return coordinator.submit(
                 version, (to, from, reply, now, out) -> to.consumerGroupHeartbeat(from, request, reply, now, out));
     }
 
-    ConsumerGroupHeartbeatResponse ask(ConsumerGroupHeartbeatRequest request) {
-        return ask(coordinator, 1, request).get();
+    ConsumerGroupHeartbeatResponse send(ConsumerGroupHeartbeatRequest request) {
+        return send(coordinator, 1, request).get();
     }
 
     /** Sends what it has to say and takes over the answer, which is to be a success. */
-    ConsumerGroupHeartbeatResponse beat() {
-        ConsumerGroupHeartbeatResponse answer = ask(self.next());
-        assertEquals(ErrorCode.NONE, self.answered(answer), answer.errorMessage());
-        return answer;
+    ConsumerGroupHeartbeatResponse heartbeat() {
+        ConsumerGroupHeartbeatResponse response = send(self.next());
+        assertEquals(ErrorCode.NONE, self.onResponse(response), response.errorMessage());
+        return response;
     }
 
-    ErrorCode refused() {
-        return self.answered(ask(self.next()));
+    ErrorCode heartbeatError() {
+        return self.onResponse(send(self.next()));
     }
 
-    ErrorCode leave(int how) {
-        return ErrorCode.forCode(ask(self.leaving(how)).errorCode());
+    ErrorCode leave(int leaveEpoch) {
+        return ErrorCode.forCode(send(self.leaving(leaveEpoch)).errorCode());
     }
 
     /** Such as {@code t-0 t-1}. */
@@ -79,7 +79,7 @@ final class ConsumerClient {
 
     static ConsumerGroupDescribeResponse.DescribedGroup describe(TestCoordinator coordinator) {
         return coordinator
-                .<ConsumerGroupDescribeResponse.DescribedGroup>ask(
+                .<ConsumerGroupDescribeResponse.DescribedGroup>submit(
                         1, (to, from, reply, now, out) -> to.describeConsumerGroup(from, GROUP, reply, now, out))
                 .get();
     }

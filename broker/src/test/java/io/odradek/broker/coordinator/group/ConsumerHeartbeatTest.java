@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The consumer protocol's one request: joining, acknowledging, leaving, being refused. */
 final class ConsumerHeartbeatTest {
     private static final int SESSION_MS =
-            GroupSettings.Consumer.DEFAULTS.sessionTimeout().usual();
+            GroupSettings.Consumer.DEFAULTS.sessionTimeout().defaultValue();
 
     private final TestCoordinator coordinator = new TestCoordinator();
     private final ConsumerClient a = new ConsumerClient(coordinator, "A", "t");
@@ -33,149 +33,149 @@ final class ConsumerHeartbeatTest {
         coordinator.metadata(Topics.image(Map.of("t", 4, "u", 2)));
     }
 
-    private static ErrorCode code(ConsumerGroupHeartbeatResponse answer) {
-        return ErrorCode.forCode(answer.errorCode());
+    private static ErrorCode code(ConsumerGroupHeartbeatResponse response) {
+        return ErrorCode.forCode(response.errorCode());
     }
 
     @Test
     void firstMemberGetsEverythingAtOnce() {
-        ConsumerGroupHeartbeatResponse answer = a.beat();
-        assertEquals("A", answer.memberId());
-        assertEquals(2, answer.memberEpoch());
-        assertEquals(5_000, answer.heartbeatIntervalMs());
+        ConsumerGroupHeartbeatResponse response = a.heartbeat();
+        assertEquals("A", response.memberId());
+        assertEquals(2, response.memberEpoch());
+        assertEquals(5_000, response.heartbeatIntervalMs());
         assertEquals("t-0 t-1 t-2 t-3", a.owned());
         assertEquals("Stable", a.describe().groupState());
     }
 
     @Test
-    void aGroupMayHaveTimesOfItsOwn() {
-        a.beat();
+    void aGroupMayOverrideItsTimeouts() {
+        a.heartbeat();
         ConfigResource group = ConfigResource.group(ConsumerClient.GROUP);
         coordinator.metadata(new ImageBuilder(Topics.image(Map.of("t", 4)))
                 .replay(ImageRecords.config(group, "consumer.session.timeout.ms", "60000"))
                 .replay(ImageRecords.config(group, "consumer.heartbeat.interval.ms", "700"))
                 .build(9, 1));
-        assertEquals(700, a.beat().heartbeatIntervalMs());
-        coordinator.pass(SESSION_MS + 1);
+        assertEquals(700, a.heartbeat().heartbeatIntervalMs());
+        coordinator.advanceMs(SESSION_MS + 1);
         assertEquals(1, a.describe().members().size());
-        coordinator.pass(60_000 - SESSION_MS);
+        coordinator.advanceMs(60_000 - SESSION_MS);
         assertEquals(0, a.describe().members().size());
     }
 
     @Test
-    void heartbeatWithNothingNewIsAnsweredWithoutAssignmentAndWritesNothing() {
-        a.beat();
-        a.beat();
+    void unchangedHeartbeatGetsNoAssignmentAndWritesNothing() {
+        a.heartbeat();
+        a.heartbeat();
         int records = coordinator.log().size();
-        ConsumerGroupHeartbeatResponse answer = a.beat();
-        assertNull(answer.assignment());
+        ConsumerGroupHeartbeatResponse response = a.heartbeat();
+        assertNull(response.assignment());
         assertEquals(records, coordinator.log().size());
     }
 
     @Test
-    void whoSaysEverythingHearsEverything() {
-        a.beat();
-        a.self.unanswered();
-        assertNotNull(a.beat().assignment());
+    void fullHeartbeatGetsTheAssignment() {
+        a.heartbeat();
+        a.self.onResponseLost();
+        assertNotNull(a.heartbeat().assignment());
     }
 
     @Test
-    void newcomerGetsPartitionsOnlyAfterTheirOwnerHasGivenThemUp() {
-        a.beat();
-        b.beat();
+    void newMemberGetsPartitionsOnlyAfterTheirOwnerRevokedThem() {
+        a.heartbeat();
+        b.heartbeat();
         assertEquals("", b.owned());
         assertEquals(3, b.self.epoch());
         assertEquals("Reconciling", a.describe().groupState());
 
-        ConsumerGroupHeartbeatResponse told = a.beat();
-        assertEquals(2, told.memberEpoch(), "its epoch waits for the revocation");
+        ConsumerGroupHeartbeatResponse revocation = a.heartbeat();
+        assertEquals(2, revocation.memberEpoch(), "its epoch waits for the revocation");
         assertEquals(2, a.self.owned().size());
-        b.beat();
+        b.heartbeat();
         assertEquals("", b.owned(), "A has not acknowledged yet");
 
-        assertEquals(3, a.beat().memberEpoch());
-        b.beat();
+        assertEquals(3, a.heartbeat().memberEpoch());
+        b.heartbeat();
         assertEquals(2, b.self.owned().size());
         assertEquals("Stable", a.describe().groupState());
     }
 
     @Test
-    void memberThatGoesOnOwningIsFencedWhenItsRebalanceTimeoutEnds() {
+    void memberThatDoesNotRevokeIsFencedAfterItsRebalanceTimeout() {
         a.self.rebalanceTimeoutMs(10_000);
-        a.beat();
-        b.beat();
+        a.heartbeat();
+        b.heartbeat();
         var everything = a.self.next().toBuilder().build();
-        a.beat();
+        a.heartbeat();
         for (int i = 0; i < 4; i++) {
-            coordinator.pass(2_400);
+            coordinator.advanceMs(2_400);
             // Alive, but silent about what it owns.
             assertEquals(
                     ErrorCode.NONE,
-                    code(a.ask(everything.toBuilder().topicPartitions(null).build())));
-            b.beat();
+                    code(a.send(everything.toBuilder().topicPartitions(null).build())));
+            b.heartbeat();
         }
-        coordinator.pass(500);
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.refused());
-        b.beat();
+        coordinator.advanceMs(500);
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.heartbeatError());
+        b.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", b.owned());
     }
 
     @Test
-    void silentMemberIsFencedWhenItsSessionEnds() {
-        a.beat();
-        b.beat();
-        coordinator.pass(SESSION_MS / 2);
-        b.beat();
-        coordinator.pass(SESSION_MS / 2 + 1);
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.refused());
-        b.beat();
+    void memberWithoutHeartbeatsIsFencedWhenItsSessionExpires() {
+        a.heartbeat();
+        b.heartbeat();
+        coordinator.advanceMs(SESSION_MS / 2);
+        b.heartbeat();
+        coordinator.advanceMs(SESSION_MS / 2 + 1);
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.heartbeatError());
+        b.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", b.owned());
     }
 
     @Test
-    void leaverFreesItsPartitionsAtOnce() {
-        a.beat();
-        b.beat();
+    void leavingMemberFreesItsPartitionsAtOnce() {
+        a.heartbeat();
+        b.heartbeat();
         assertEquals(ErrorCode.NONE, a.leave(-1));
-        b.beat();
+        b.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", b.owned());
         assertEquals(1, b.describe().members().size());
     }
 
     @Test
-    void lastLeaverLeavesAnEmptyGroup() {
-        a.beat();
+    void groupIsEmptyAfterTheLastMemberLeaves() {
+        a.heartbeat();
         assertEquals(ErrorCode.NONE, a.leave(-1));
         assertEquals("Empty", a.describe().groupState());
-        a.self.forget();
-        a.beat();
+        a.self.reset();
+        a.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", a.owned());
     }
 
     @Test
     void epochFromTheFutureOrThePastIsFenced() {
-        a.beat();
+        a.heartbeat();
         var next = a.self.next().toBuilder();
         assertEquals(
-                ErrorCode.FENCED_MEMBER_EPOCH, code(a.ask(next.memberEpoch(7).build())));
-        b.beat();
-        a.beat();
-        a.beat();
+                ErrorCode.FENCED_MEMBER_EPOCH, code(a.send(next.memberEpoch(7).build())));
+        b.heartbeat();
+        a.heartbeat();
+        a.heartbeat();
         b.leave(-1);
-        a.beat();
+        a.heartbeat();
         assertEquals(4, a.self.epoch());
         assertEquals(
-                ErrorCode.FENCED_MEMBER_EPOCH, code(a.ask(next.memberEpoch(2).build())));
+                ErrorCode.FENCED_MEMBER_EPOCH, code(a.send(next.memberEpoch(2).build())));
     }
 
     @Test
-    void previousEpochIsAcceptedWhenTheAnswerWasLost() {
-        a.beat();
-        b.beat();
-        a.beat();
+    void previousEpochIsAcceptedWhenTheResponseWasLost() {
+        a.heartbeat();
+        b.heartbeat();
+        a.heartbeat();
         ConsumerGroupHeartbeatRequest acknowledged = a.self.next();
-        assertEquals(3, a.ask(acknowledged).memberEpoch());
-        ConsumerGroupHeartbeatResponse again = a.ask(acknowledged);
+        assertEquals(3, a.send(acknowledged).memberEpoch());
+        ConsumerGroupHeartbeatResponse again = a.send(acknowledged);
         assertEquals(ErrorCode.NONE, code(again));
         assertEquals(3, again.memberEpoch());
         assertNotNull(again.assignment());
@@ -183,15 +183,15 @@ final class ConsumerHeartbeatTest {
 
     @Test
     void previousEpochWithMorePartitionsThanItHasIsFenced() {
-        a.beat();
-        b.beat();
+        a.heartbeat();
+        b.heartbeat();
         var everything = a.self.next();
         var claimsAll = List.of(claim("t", 0, 1, 2, 3));
-        a.beat();
-        a.beat();
+        a.heartbeat();
+        a.heartbeat();
         assertEquals(
                 ErrorCode.FENCED_MEMBER_EPOCH,
-                code(a.ask(everything.toBuilder()
+                code(a.send(everything.toBuilder()
                         .memberEpoch(2)
                         .topicPartitions(claimsAll)
                         .build())));
@@ -202,33 +202,33 @@ final class ConsumerHeartbeatTest {
     }
 
     @Test
-    void claimsOfPartitionsThatDoNotExistCostNothing() {
-        a.beat();
-        b.beat();
-        a.beat();
+    void claimsOfNonexistentPartitionsAreIgnored() {
+        a.heartbeat();
+        b.heartbeat();
+        a.heartbeat();
         var wild = List.of(claim("t", 0, Integer.MAX_VALUE, -5), claim("nowhere", 1));
         assertEquals(
                 ErrorCode.NONE,
-                code(a.ask(a.self.next().toBuilder().topicPartitions(wild).build())));
+                code(a.send(a.self.next().toBuilder().topicPartitions(wild).build())));
     }
 
     @Test
-    void memberThatJoinsAgainUnderItsNameKeepsWhatNobodyElseHas() {
-        a.beat();
-        a.beat();
-        a.self.forget();
-        a.beat();
+    void memberThatRejoinsWithItsIdKeepsItsPartitions() {
+        a.heartbeat();
+        a.heartbeat();
+        a.self.reset();
+        a.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", a.owned());
         assertEquals(1, a.describe().members().size());
     }
 
     @Test
-    void otherSubscriptionMakesANewEpoch() {
-        a.beat();
+    void newSubscriptionBumpsTheEpoch() {
+        a.heartbeat();
         a.self.subscribe(List.of("u"));
-        assertEquals(2, a.beat().memberEpoch());
+        assertEquals(2, a.heartbeat().memberEpoch());
         assertEquals("", a.owned());
-        assertEquals(3, a.beat().memberEpoch());
+        assertEquals(3, a.heartbeat().memberEpoch());
         assertEquals("u-0 u-1", a.owned());
     }
 
@@ -239,18 +239,18 @@ final class ConsumerHeartbeatTest {
         assertEquals("range", describedAfter(b));
         ConsumerClient c = new ConsumerClient(coordinator, "C", "t");
         c.self.assignor("sticky");
-        ConsumerGroupHeartbeatResponse refused = c.ask(c.self.next());
+        ConsumerGroupHeartbeatResponse refused = c.send(c.self.next());
         assertEquals(ErrorCode.UNSUPPORTED_ASSIGNOR, code(refused));
         assertTrue(String.valueOf(refused.errorMessage()).contains("uniform, range"));
     }
 
     private static String describedAfter(ConsumerClient client) {
-        client.beat();
+        client.heartbeat();
         return client.describe().assignorName();
     }
 
     @Test
-    void fullGroupTakesNobodyMore() {
+    void fullGroupRejectsNewMembers() {
         GroupSettings.Consumer d = GroupSettings.Consumer.DEFAULTS;
         var small = new GroupSettings.Consumer(
                 d.sessionTimeout(),
@@ -262,11 +262,11 @@ final class ConsumerHeartbeatTest {
                 d.assignmentInterval());
         TestCoordinator one = new TestCoordinator(
                 new GroupSettings(GroupSettings.Classic.DEFAULTS, small, GroupSettings.Offsets.DEFAULTS));
-        new ConsumerClient(one, "A", "t").beat();
+        new ConsumerClient(one, "A", "t").heartbeat();
         ConsumerClient other = new ConsumerClient(one, "B", "t");
-        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, other.refused());
+        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, other.heartbeatError());
         assertEquals(1, other.describe().members().size());
-        assertEquals(ErrorCode.NONE, code(other.ask(joining("A").build())));
+        assertEquals(ErrorCode.NONE, code(other.send(joining("A").build())));
     }
 
     private static ConsumerGroupHeartbeatRequest.Builder joining(String memberId) {
@@ -280,7 +280,7 @@ final class ConsumerHeartbeatTest {
     }
 
     @Test
-    void requestsThatMakeNoSenseAreInvalid() {
+    void malformedRequestsAreInvalid() {
         invalid(joining("A").groupId(""));
         invalid(joining(""));
         invalid(joining("A").instanceId(""));
@@ -299,42 +299,42 @@ final class ConsumerHeartbeatTest {
     }
 
     private void invalid(ConsumerGroupHeartbeatRequest.Builder request) {
-        assertEquals(ErrorCode.INVALID_REQUEST, code(a.ask(request.build())));
+        assertEquals(ErrorCode.INVALID_REQUEST, code(a.send(request.build())));
     }
 
     @Test
-    void versionZeroMayLeaveItsNameToTheCoordinator() {
-        var answer = ConsumerClient.ask(coordinator, 0, joining("").build()).get();
-        assertEquals(ErrorCode.NONE, code(answer));
-        assertFalse(String.valueOf(answer.memberId()).isEmpty());
+    void coordinatorGeneratesTheMemberIdInVersionZero() {
+        var response = ConsumerClient.send(coordinator, 0, joining("").build()).get();
+        assertEquals(ErrorCode.NONE, code(response));
+        assertFalse(String.valueOf(response.memberId()).isEmpty());
     }
 
     @Test
     void membersOfNoGroupAreUnknown() {
         assertEquals(
                 ErrorCode.UNKNOWN_MEMBER_ID,
-                code(a.ask(joining("A").memberEpoch(3).build())));
+                code(a.send(joining("A").memberEpoch(3).build())));
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.leave(-1));
-        a.beat();
+        a.heartbeat();
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, b.leave(-1));
     }
 
     @Test
-    void staticMemberThatIsAwayKeepsItsPartitionsForItsNextProcess() {
-        ConsumerClient first = ConsumerClient.fixed(coordinator, "S1", "one");
-        first.beat();
-        b.beat();
-        first.beat();
-        first.beat();
-        b.beat();
+    void staticMemberThatLeftTemporarilyKeepsItsPartitions() {
+        ConsumerClient first = ConsumerClient.staticMember(coordinator, "S1", "one");
+        first.heartbeat();
+        b.heartbeat();
+        first.heartbeat();
+        first.heartbeat();
+        b.heartbeat();
         String owned = first.owned();
         int epoch = first.describe().groupEpoch();
         assertEquals(ErrorCode.NONE, first.leave(-2));
-        b.beat();
+        b.heartbeat();
         assertEquals(2, b.self.owned().size());
 
-        ConsumerClient second = ConsumerClient.fixed(coordinator, "S2", "one");
-        second.beat();
+        ConsumerClient second = ConsumerClient.staticMember(coordinator, "S2", "one");
+        second.heartbeat();
         assertEquals(owned, second.owned());
         assertEquals(epoch, second.self.epoch());
         assertEquals(epoch, second.describe().groupEpoch(), "nobody else noticed");
@@ -342,58 +342,58 @@ final class ConsumerHeartbeatTest {
     }
 
     @Test
-    void staticMemberThatDoesNotComeBackIsOutWhenItsSessionEnds() {
-        ConsumerClient first = ConsumerClient.fixed(coordinator, "S1", "one");
-        first.beat();
+    void staticMemberThatDoesNotReturnIsRemovedWhenItsSessionExpires() {
+        ConsumerClient first = ConsumerClient.staticMember(coordinator, "S1", "one");
+        first.heartbeat();
         assertEquals(ErrorCode.NONE, first.leave(-2));
-        coordinator.pass(SESSION_MS - 1);
+        coordinator.advanceMs(SESSION_MS - 1);
         assertEquals(-2, first.describe().members().getFirst().memberEpoch());
-        coordinator.pass(2);
+        coordinator.advanceMs(2);
         assertEquals("Empty", first.describe().groupState());
     }
 
     @Test
     void instanceThatIsInUseIsNotReleased() {
-        ConsumerClient first = ConsumerClient.fixed(coordinator, "S1", "one");
-        first.beat();
-        ConsumerClient second = ConsumerClient.fixed(coordinator, "S2", "one");
-        assertEquals(ErrorCode.UNRELEASED_INSTANCE_ID, second.refused());
-        first.beat();
+        ConsumerClient first = ConsumerClient.staticMember(coordinator, "S1", "one");
+        first.heartbeat();
+        ConsumerClient second = ConsumerClient.staticMember(coordinator, "S2", "one");
+        assertEquals(ErrorCode.UNRELEASED_INSTANCE_ID, second.heartbeatError());
+        first.heartbeat();
     }
 
     @Test
-    void takeoverByAnotherBrokerFencesNobodyAndForgetsNothing() {
-        a.beat();
-        b.beat();
-        a.beat();
-        coordinator.pass(SESSION_MS - 1_000);
+    void failoverFencesNoMemberAndLosesNoState() {
+        a.heartbeat();
+        b.heartbeat();
+        a.heartbeat();
+        coordinator.advanceMs(SESSION_MS - 1_000);
         var before = a.describe();
         coordinator.failOver();
         assertEquals(before, a.describe());
-        coordinator.pass(SESSION_MS - 1_000);
-        a.beat();
-        b.beat();
+        coordinator.advanceMs(SESSION_MS - 1_000);
+        a.heartbeat();
+        b.heartbeat();
         assertEquals(2, b.self.owned().size());
     }
 
     @Test
-    void takeoverKeepsTheTimeToGiveUp() {
+    void revocationTimeoutAppliesAfterAFailover() {
         a.self.rebalanceTimeoutMs(10_000);
-        a.beat();
-        b.beat();
-        a.beat();
+        a.heartbeat();
+        b.heartbeat();
+        a.heartbeat();
         coordinator.failOver();
-        coordinator.pass(10_001);
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.refused());
+        coordinator.advanceMs(10_001);
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.heartbeatError());
     }
 
     @Test
-    void nobodyIsToldWhatIsNotCommitted() {
+    void responseWaitsUntilItsRecordsAreCommitted() {
         coordinator.holdCommits();
-        var answer = ConsumerClient.ask(coordinator, 1, a.self.next());
-        assertFalse(answer.isThere());
+        var response = ConsumerClient.send(coordinator, 1, a.self.next());
+        assertFalse(response.isDone());
         coordinator.releaseCommits();
-        assertEquals(ErrorCode.NONE, a.self.answered(answer.get()));
+        assertEquals(ErrorCode.NONE, a.self.onResponse(response.get()));
         assertEquals("t-0 t-1 t-2 t-3", a.owned());
     }
 }

@@ -29,54 +29,54 @@ final class ConsumerTopicsTest {
 
     @Test
     void topicIsAssignedWhenItAppears() {
-        member.beat();
+        member.heartbeat();
         assertEquals("", member.owned());
         exist(Map.of("t", 2));
-        member.beat();
+        member.heartbeat();
         assertEquals("t-0 t-1", member.owned());
     }
 
     @Test
     void newPartitionsAreAssigned() {
         exist(Map.of("t", 1));
-        member.beat();
+        member.heartbeat();
         exist(Map.of("t", 3));
-        member.beat();
+        member.heartbeat();
         assertEquals("t-0 t-1 t-2", member.owned());
         assertEquals(3, member.self.epoch());
     }
 
     @Test
-    void deletedTopicIsTakenAway() {
+    void deletedTopicIsRevoked() {
         exist(Map.of("t", 2));
-        member.beat();
+        member.heartbeat();
         exist(Map.of());
-        member.beat();
+        member.heartbeat();
         assertEquals("", member.owned());
-        member.beat();
+        member.heartbeat();
         assertEquals("Stable", member.describe().groupState());
         assertEquals(3, member.self.epoch());
     }
 
     @Test
-    void topicsOfOthersConcernNobody() {
+    void unsubscribedTopicsCauseNoRebalance() {
         exist(Map.of("t", 1));
-        member.beat();
+        member.heartbeat();
         exist(Map.of("t", 1, "u", 9));
         int records = coordinator.log().size();
-        member.beat();
+        member.heartbeat();
         assertEquals(2, member.self.epoch());
-        member.beat();
+        member.heartbeat();
         assertEquals(records, coordinator.log().size());
     }
 
     @Test
-    void changeBeforeATakeoverIsNoticedAfterIt() {
+    void changeBeforeAFailoverIsNoticedAfterIt() {
         exist(Map.of("t", 1));
-        member.beat();
+        member.heartbeat();
         exist(Map.of("t", 2));
         coordinator.failOver();
-        member.beat();
+        member.heartbeat();
         assertEquals("t-0 t-1", member.owned());
     }
 
@@ -84,14 +84,14 @@ final class ConsumerTopicsTest {
     void expressionMatchesWholeNamesAndFollowsTopics() {
         exist(Map.of("a", 1, "b", 1, "ab", 1));
         ConsumerClient regex = byRegex(coordinator, "[ab]");
-        regex.beat();
+        regex.heartbeat();
         assertEquals("a-0 b-0", regex.owned());
         exist(Map.of("b", 1, "ab", 1));
-        regex.beat();
+        regex.heartbeat();
         assertEquals("b-0", regex.owned());
         exist(Map.of("b", 2, "ab", 1, "a", 1));
-        regex.beat();
-        regex.beat();
+        regex.heartbeat();
+        regex.heartbeat();
         assertEquals("a-0 b-0 b-1", regex.owned());
     }
 
@@ -112,12 +112,12 @@ final class ConsumerTopicsTest {
 
     private void beat(ConsumerClient client, TopicVisibility as) {
         coordinator.visibility = as;
-        client.beat();
-        client.beat();
+        client.heartbeat();
+        client.heartbeat();
     }
 
     @Test
-    void expressionSkipsTopicsThatTheUserMayNotDescribeAndFollowsItsRights() {
+    void expressionSkipsTopicsThatTheUserMayNotDescribeAndFollowsItsAcls() {
         exist(Map.of("a", 1, "b", 1));
         ConsumerClient regex = byRegex(coordinator, "[ab]");
         beat(regex, new Visibility("User:anna", null));
@@ -154,43 +154,43 @@ final class ConsumerTopicsTest {
         exist(Map.of("a", 1, "t", 1));
         ConsumerClient both = new ConsumerClient(coordinator, "R", "t");
         both.self.regex("a|t");
-        both.beat();
+        both.heartbeat();
         assertEquals("t-0", both.owned());
-        both.beat();
+        both.heartbeat();
         assertEquals("a-0 t-0", both.owned());
         ConsumerClient next = new ConsumerClient(coordinator, "S", "t");
         next.self.regex("a|t");
         for (int i = 0; i < 3; i++) {
-            next.beat();
-            both.beat();
+            next.heartbeat();
+            both.heartbeat();
         }
         assertEquals(3, both.owned().length());
         assertEquals(3, next.owned().length());
     }
 
     @Test
-    void newExpressionBesideNamesIsResolvedAfterATakeover() {
+    void newExpressionBesideNamesIsResolvedAfterAFailover() {
         exist(Map.of("a", 1, "t", 1));
         ConsumerClient both = new ConsumerClient(coordinator, "R", "t");
         both.self.regex("a");
-        both.beat();
+        both.heartbeat();
         coordinator.failOver();
-        both.beat();
+        both.heartbeat();
         assertEquals("a-0 t-0", both.owned());
     }
 
     @Test
-    void emptyExpressionTakesItBack() {
+    void emptyExpressionRemovesTheRegexSubscription() {
         exist(Map.of("a", 1, "t", 1));
         ConsumerClient both = new ConsumerClient(coordinator, "R", "t");
         both.self.regex("a");
-        both.beat();
+        both.heartbeat();
         both.self.regex("");
-        both.beat();
-        both.beat();
+        both.heartbeat();
+        both.heartbeat();
         assertEquals("t-0", both.owned());
         coordinator.failOver();
-        both.beat();
+        both.heartbeat();
         assertEquals("t-0", both.owned());
         assertEquals("", String.valueOf(regexOf(both)));
     }
@@ -201,40 +201,40 @@ final class ConsumerTopicsTest {
     }
 
     @Test
-    void expressionsSurviveATakeover() {
+    void expressionsSurviveAFailover() {
         exist(Map.of("a", 1));
         ConsumerClient regex = byRegex(coordinator, "[ab]");
-        regex.beat();
+        regex.heartbeat();
         exist(Map.of("a", 1, "b", 1));
         coordinator.failOver();
-        regex.beat();
+        regex.heartbeat();
         assertEquals("a-0 b-0", regex.owned());
         exist(Map.of("a", 1));
-        regex.beat();
+        regex.heartbeat();
         assertEquals("a-0", regex.owned());
     }
 
     @Test
-    void internalTopicsAreForThoseWhoNameThem() {
+    void internalTopicsMatchOnlyExpressionsWithTheirPrefix() {
         exist(Map.of("a", 1, "__consumer_offsets", 1));
         ConsumerClient all = byRegex(coordinator, ".*");
-        all.beat();
+        all.heartbeat();
         assertEquals("a-0", all.owned());
         all.self.regex("__consumer.*");
-        all.beat();
-        all.beat();
+        all.heartbeat();
+        all.heartbeat();
         assertEquals(Topics.id("__consumer_offsets") + "-0", all.owned());
     }
 
     @Test
-    void expressionThatCannotBeReadIsRefusedWithTheReason() {
+    void invalidExpressionIsRejectedWithTheReason() {
         ConsumerClient wrong = byRegex(coordinator, "a(");
-        var answer = wrong.ask(wrong.self.next());
-        assertEquals(ErrorCode.INVALID_REGULAR_EXPRESSION, ErrorCode.forCode(answer.errorCode()));
-        assertTrue(String.valueOf(answer.errorMessage()).contains("missing closing )"));
-        member.beat();
+        var response = wrong.send(wrong.self.next());
+        assertEquals(ErrorCode.INVALID_REGULAR_EXPRESSION, ErrorCode.forCode(response.errorCode()));
+        assertTrue(String.valueOf(response.errorMessage()).contains("missing closing )"));
+        member.heartbeat();
         member.self.regex("(?=a)");
-        assertEquals(ErrorCode.INVALID_REGULAR_EXPRESSION, member.refused());
+        assertEquals(ErrorCode.INVALID_REGULAR_EXPRESSION, member.heartbeatError());
     }
 
     @Test
@@ -250,7 +250,7 @@ final class ConsumerTopicsTest {
                 "a".repeat(3_000))) {
             assertEquals(
                     ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    byRegex(coordinator, bomb).refused(),
+                    byRegex(coordinator, bomb).heartbeatError(),
                     bomb.substring(0, 10));
         }
         for (String modest : List.of(
@@ -258,18 +258,18 @@ final class ConsumerTopicsTest {
                 "a{1000}",
                 "some-topic-name|".repeat(300) + "last",
                 "[]a{}(]+(x|y)*")) {
-            assertEquals(ErrorCode.NONE, byRegex(coordinator, modest).refused(), modest);
+            assertEquals(ErrorCode.NONE, byRegex(coordinator, modest).heartbeatError(), modest);
         }
     }
 
     @Test
-    void expressionIsLookedAtAgainAfterTheRefreshInterval() {
+    void expressionIsResolvedAgainAfterTheRefreshInterval() {
         exist(Map.of("a", 1));
         ConsumerClient regex = byRegex(coordinator, "a");
-        regex.beat();
+        regex.heartbeat();
         for (int i = 0; i < 20; i++) {
-            coordinator.pass(40_000);
-            regex.beat();
+            coordinator.advanceMs(40_000);
+            regex.heartbeat();
         }
         assertEquals(2, regex.self.epoch());
         assertEquals("a-0", regex.owned());

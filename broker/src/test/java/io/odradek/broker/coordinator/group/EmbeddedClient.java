@@ -51,7 +51,7 @@ final class EmbeddedClient {
     }
 
     void sync() {
-        learn(client.sync(Map.of()).get());
+        applyAssignment(client.sync(Map.of()).get());
     }
 
     void joinAgain() {
@@ -64,7 +64,7 @@ final class EmbeddedClient {
     }
 
     /** A heartbeat, and what follows from it. */
-    void live() {
+    void poll() {
         if (heartbeat() == ErrorCode.REBALANCE_IN_PROGRESS) {
             List<Integer> before = owned;
             joinAgain();
@@ -79,7 +79,7 @@ final class EmbeddedClient {
         List<SyncGroupRequestAssignment> assignments = new ArrayList<>();
         shares.forEach((member, share) ->
                 assignments.add(new SyncGroupRequestAssignment(member.client.memberId, assignment(share))));
-        learn(client.sync(SyncGroupRequest.builder()
+        applyAssignment(client.sync(SyncGroupRequest.builder()
                         .groupId(ClassicClient.GROUP)
                         .generationId(client.generation)
                         .memberId(client.memberId)
@@ -99,16 +99,16 @@ final class EmbeddedClient {
         return bytes.flip();
     }
 
-    private void learn(SyncGroupResponse answer) {
-        if (answer.errorCode() != 0) {
-            throw new AssertionError(ErrorCode.forCode(answer.errorCode()));
+    private void applyAssignment(SyncGroupResponse response) {
+        if (response.errorCode() != 0) {
+            throw new AssertionError(ErrorCode.forCode(response.errorCode()));
         }
-        WireReader in = new WireReader(answer.assignment());
+        WireReader in = new WireReader(response.assignment());
         short version = in.int16("version");
-        List<Integer> learned = new ArrayList<>();
+        List<Integer> assigned = new ArrayList<>();
         for (var topic : ConsumerProtocolAssignment.read(in, version).assignedPartitions()) {
-            learned.addAll(topic.partitions());
+            assigned.addAll(topic.partitions());
         }
-        owned = learned;
+        owned = assigned;
     }
 }

@@ -49,19 +49,19 @@ final class GroupLimitsTest {
     private ErrorCode join(GroupType type, String id) {
         return switch (type) {
             case CLASSIC -> {
-                var answer = ClassicClient.fixed(coordinator, id).joinFully();
-                yield answer.isThere() ? ErrorCode.forCode(answer.get().errorCode()) : ErrorCode.NONE;
+                var response = ClassicClient.staticMember(coordinator, id).joinFully();
+                yield response.isDone() ? ErrorCode.forCode(response.get().errorCode()) : ErrorCode.NONE;
             }
-            case CONSUMER -> new ConsumerClient(coordinator, id, "t").refused();
+            case CONSUMER -> new ConsumerClient(coordinator, id, "t").heartbeatError();
             case STREAMS ->
-                ErrorCode.forCode(new StreamsClient(coordinator, id).beat().errorCode());
+                ErrorCode.forCode(new StreamsClient(coordinator, id).heartbeat().errorCode());
             case SHARE -> {
                 var request = ShareGroupHeartbeatRequest.builder()
                         .groupId(ClassicClient.GROUP)
                         .memberId(id)
                         .subscribedTopicNames(List.of("t"))
                         .build();
-                Answer<ShareGroupHeartbeatResponse> answer = coordinator.ask(
+                CapturedResponse<ShareGroupHeartbeatResponse> response = coordinator.submit(
                         1,
                         (groups, from, reply, now, out) -> groups.share(
                                 (share, to, then, effects) ->
@@ -69,7 +69,7 @@ final class GroupLimitsTest {
                                 reply,
                                 now,
                                 out));
-                yield ErrorCode.forCode(answer.get().errorCode());
+                yield ErrorCode.forCode(response.get().errorCode());
             }
         };
     }
@@ -103,7 +103,7 @@ final class GroupLimitsTest {
         long used = state.usedBytes();
         coordinator.failOver();
         assertEquals(used, state.usedBytes());
-        coordinator.pass(2 * RETENTION_MS);
+        coordinator.advanceMs(2 * RETENTION_MS);
         assertEquals(0, state.usedBytes());
     }
 
@@ -129,9 +129,9 @@ final class GroupLimitsTest {
     void membersAreLimitedAndAllMemoryIsReleased(GroupType type) {
         fill(ErrorCode.GROUP_MAX_SIZE_REACHED, i -> join(type, "a" + i));
         assertEquals(ErrorCode.NONE, join(type, "a0"));
-        coordinator.pass(RETENTION_MS - 1);
+        coordinator.advanceMs(RETENTION_MS - 1);
         assertEquals(0, members.usedBytes());
-        Answer<ErrorCode> deleted = coordinator.ask(
+        CapturedResponse<ErrorCode> deleted = coordinator.submit(
                 2, (to, from, reply, now, out) -> to.deleteGroup(from, ClassicClient.GROUP, reply, now, out));
         assertEquals(ErrorCode.NONE, deleted.get());
         assertEquals(0, state.usedBytes());
@@ -151,7 +151,7 @@ final class GroupLimitsTest {
         assertEquals(joined + 5_000, members.usedBytes());
         new ClassicClient(coordinator).join();
         assertTrue(members.usedBytes() > joined + 5_000);
-        coordinator.pass(RETENTION_MS);
+        coordinator.advanceMs(RETENTION_MS);
         assertEquals(0, members.usedBytes());
     }
 }

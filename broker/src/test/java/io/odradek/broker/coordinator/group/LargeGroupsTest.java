@@ -36,26 +36,26 @@ final class LargeGroupsTest {
 
     @Test
     void everyConsumerGetsItsPartition() {
-        List<ConsumerClient> crowd = IntStream.range(0, MEMBERS)
+        List<ConsumerClient> consumers = IntStream.range(0, MEMBERS)
                 .mapToObj(i -> new ConsumerClient(coordinator, "member-" + i, "t"))
                 .toList();
         for (int round = 0; round < 4; round++) {
-            crowd.forEach(ConsumerClient::beat);
-            coordinator.pass(HEARTBEAT_MS);
+            consumers.forEach(ConsumerClient::heartbeat);
+            coordinator.advanceMs(HEARTBEAT_MS);
         }
-        crowd.forEach(member -> assertEquals(1, member.self.owned().size()));
+        consumers.forEach(member -> assertEquals(1, member.self.owned().size()));
         assertFewAssignments(ConsumerGroupTargetAssignmentMetadataKey.class);
     }
 
     @Test
-    void everyWorkerGetsItsPartition() {
+    void everyShareConsumerGetsItsPartition() {
         int[] epochs = IntStream.range(0, MEMBERS)
-                .map(worker -> beat(worker, 0).memberEpoch())
+                .map(worker -> heartbeat(worker, 0).memberEpoch())
                 .toArray();
-        coordinator.pass(HEARTBEAT_MS);
+        coordinator.advanceMs(HEARTBEAT_MS);
         var partitions = IntStream.range(0, MEMBERS)
                 .mapToObj(worker ->
-                        Objects.requireNonNull(beat(worker, epochs[worker]).assignment()))
+                        Objects.requireNonNull(heartbeat(worker, epochs[worker]).assignment()))
                 .flatMap(assignment -> assignment.topicPartitions().stream())
                 .flatMap(topic -> topic.partitions().stream());
         assertEquals(
@@ -64,10 +64,10 @@ final class LargeGroupsTest {
         assertFewAssignments(ShareGroupTargetAssignmentMetadataKey.class);
     }
 
-    private ShareGroupHeartbeatResponse beat(int worker, int epoch) {
+    private ShareGroupHeartbeatResponse heartbeat(int worker, int epoch) {
         var request = new ShareGroupHeartbeatRequest("crew", "worker-" + worker, epoch, null, List.of("t"));
         return coordinator
-                .<ShareGroupHeartbeatResponse>ask(
+                .<ShareGroupHeartbeatResponse>submit(
                         1,
                         (groups, from, reply, now, out) -> groups.share(
                                 (share, to, then, effects) ->

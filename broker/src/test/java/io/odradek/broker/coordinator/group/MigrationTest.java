@@ -51,7 +51,7 @@ final class MigrationTest {
 
     private String type() {
         return coordinator
-                .<List<ListGroupsResponse.ListedGroup>>ask(
+                .<List<ListGroupsResponse.ListedGroup>>submit(
                         5,
                         (to, from, reply, now, out) ->
                                 to.listGroups(from, ListGroupsRequest.builder().build(), reply, now, out))
@@ -64,7 +64,7 @@ final class MigrationTest {
     void classicMemberGoesOnReadingWhileItsGroupIsConverted() {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals("consumer", type());
         assertEquals("", fresh.owned(), "the classic member has all of it still");
 
@@ -74,7 +74,7 @@ final class MigrationTest {
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat(), "it has yet to confirm the revocation");
         old.joinAgain();
         assertEquals(2, old.owned.size());
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals(2, fresh.self.owned().size());
         assertEquals("Stable", fresh.describe().groupState());
         assertEquals(ErrorCode.NONE, old.heartbeat());
@@ -87,106 +87,106 @@ final class MigrationTest {
     }
 
     @Test
-    void eagerMemberGivesUpEverythingWhenItJoinsAndGetsItsShareAtOnce() {
+    void eagerMemberRevokesEverythingWhenItJoinsAndGetsItsShareAtOnce() {
         EmbeddedClient old = alone();
         old.eager = true;
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
         old.joinAgain();
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals(2, old.owned.size());
         assertEquals(2, fresh.self.owned().size());
         assertEquals("Stable", fresh.describe().groupState());
     }
 
     @Test
-    void partitionsThatBecomeFreeCallTheWaitingClassicMember() {
+    void releasedPartitionsMakeTheWaitingClassicMemberRejoin() {
         ConsumerClient first = new ConsumerClient(coordinator, "new", "t");
-        first.beat();
+        first.heartbeat();
         EmbeddedClient old = new EmbeddedClient(coordinator);
         old.join();
         old.sync();
         assertEquals(List.of(), old.owned);
         assertEquals(ErrorCode.NONE, old.heartbeat());
-        first.beat();
+        first.heartbeat();
         assertEquals(ErrorCode.NONE, old.heartbeat());
-        first.beat();
+        first.heartbeat();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
         old.joinAgain();
         assertEquals(2, old.owned.size());
     }
 
     @Test
-    void conversionSurvivesATakeover() {
+    void conversionSurvivesAFailover() {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         var before = fresh.describe();
         coordinator.failOver();
         assertEquals(before, fresh.describe());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
         old.joinAgain();
         old.joinAgain();
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals(2, fresh.self.owned().size());
     }
 
     @Test
-    void classicMemberThatDoesNotJoinAgainInTimeIsOut() {
+    void classicMemberThatDoesNotRejoinInTimeIsRemoved() {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         for (int i = 0; i < 12; i++) {
             assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
-            coordinator.pass(5_000);
-            fresh.beat();
+            coordinator.advanceMs(5_000);
+            fresh.heartbeat();
         }
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, old.heartbeat());
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", fresh.owned());
     }
 
     @Test
-    void classicMemberThatNeverSyncsIsOut() {
+    void classicMemberThatNeverSyncsIsRemoved() {
         ConsumerClient first = new ConsumerClient(coordinator, "new", "t");
-        first.beat();
+        first.heartbeat();
         EmbeddedClient old = new EmbeddedClient(coordinator);
         old.join();
         for (int i = 0; i < 12; i++) {
             old.heartbeat();
-            coordinator.pass(5_000);
-            first.beat();
+            coordinator.advanceMs(5_000);
+            first.heartbeat();
         }
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, old.heartbeat());
     }
 
     @Test
-    void classicMemberLivesByItsOwnSessionTimeout() {
+    void classicMemberKeepsItsOwnSessionTimeout() {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
-        coordinator.pass(ClassicClient.SESSION_MS + 1);
-        fresh.beat();
+        fresh.heartbeat();
+        coordinator.advanceMs(ClassicClient.SESSION_MS + 1);
+        fresh.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", fresh.owned());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, old.heartbeat());
     }
 
     @Test
-    void joinThatWaitsIsAnsweredByTheConvertedGroup() {
+    void parkedJoinIsCompletedByTheConvertedGroup() {
         EmbeddedClient old = alone();
         EmbeddedClient second = new EmbeddedClient(coordinator);
-        Answer<JoinGroupResponse> waiting = second.client.joinFully();
-        assertFalse(waiting.isThere());
+        CapturedResponse<JoinGroupResponse> waiting = second.client.joinFully();
+        assertFalse(waiting.isDone());
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         second.client.joined(waiting);
         second.sync();
         assertEquals(3, fresh.describe().members().size());
         for (int round = 0; round < 4; round++) {
-            old.live();
-            second.live();
-            fresh.beat();
+            old.poll();
+            second.poll();
+            fresh.heartbeat();
         }
         assertEquals(
                 4, old.owned.size() + second.owned.size() + fresh.self.owned().size());
@@ -197,10 +197,10 @@ final class MigrationTest {
     void lastConsumerMemberLeavesAClassicGroupBehind() {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         old.joinAgain();
         old.joinAgain();
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals(ErrorCode.NONE, fresh.leave(-1));
         assertEquals("classic", type());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
@@ -215,13 +215,13 @@ final class MigrationTest {
 
     /** Else what the last consumer member had would be nobody's from then on. */
     @Test
-    void classicGroupThatIsLeftBehindIsAssignedAnewAfterATakeoverToo() {
+    void downgradedGroupRebalancesAfterAFailoverToo() {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         old.joinAgain();
         old.joinAgain();
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals(ErrorCode.NONE, fresh.leave(-1));
         coordinator.failOver();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
@@ -236,10 +236,10 @@ final class MigrationTest {
     void lastConsumerMembersSessionEndsAndTheGroupIsClassicAgain() {
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         for (int i = 0; i < 10 && type().equals("consumer"); i++) {
-            old.live();
-            coordinator.pass(5_000);
+            old.poll();
+            coordinator.advanceMs(5_000);
         }
         assertEquals("classic", type());
         old.join();
@@ -253,8 +253,8 @@ final class MigrationTest {
         old.client.instanceId = "one";
         old.join();
         old.assignAll(Map.of(old, List.of(0, 1, 2, 3)));
-        ConsumerClient fresh = ConsumerClient.fixed(coordinator, "new", "one");
-        fresh.beat();
+        ConsumerClient fresh = ConsumerClient.staticMember(coordinator, "new", "one");
+        fresh.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", fresh.owned());
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, old.heartbeat());
 
@@ -272,17 +272,17 @@ final class MigrationTest {
         coordinator = coordinator(Migration.DOWNGRADE);
         alone();
         ConsumerClient refused = new ConsumerClient(coordinator, "new", "t");
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, refused.refused());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, refused.heartbeatError());
         assertEquals("classic", type());
 
         coordinator = coordinator(Migration.UPGRADE);
         EmbeddedClient old = alone();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals(ErrorCode.NONE, fresh.leave(-1));
         assertEquals("consumer", type());
-        old.live();
-        old.live();
+        old.poll();
+        old.poll();
         assertEquals(List.of(0, 1, 2, 3), old.owned);
     }
 
@@ -293,16 +293,16 @@ final class MigrationTest {
         old.join();
         old.assignAll(Map.of(old, List.of(0, 1, 2, 3)));
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.refused());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.heartbeatError());
         coordinator.failOver();
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.refused());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.heartbeatError());
         assertEquals(ErrorCode.NONE, old.heartbeat());
         old.join();
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.refused(), "during a rebalance");
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, fresh.heartbeatError(), "during a rebalance");
 
         old.userData = ClassicClient.bytes("");
         old.assignAll(Map.of(old, List.of(0, 1, 2, 3)));
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals("consumer", type());
     }
 
@@ -311,20 +311,20 @@ final class MigrationTest {
         EmbeddedClient old = new EmbeddedClient(coordinator);
         old.join();
         old.client.sync(Map.of(old.client.memberId, "custom format"));
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, new ConsumerClient(coordinator, "new", "t").refused());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, new ConsumerClient(coordinator, "new", "t").heartbeatError());
         assertEquals(ErrorCode.NONE, old.heartbeat());
     }
 
     @Test
-    void membersThatAreNoConsumersAreNotConverted() {
+    void membersThatAreNotConsumersAreNotConverted() {
         ClassicClient connect = new ClassicClient(coordinator);
         connect.protocolType = "connect";
         connect.joined(connect.joinFully());
         connect.sync(Map.of());
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, new ConsumerClient(coordinator, "new", "t").refused());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, new ConsumerClient(coordinator, "new", "t").heartbeatError());
         connect.leave();
         ConsumerClient later = new ConsumerClient(coordinator, "new", "t");
-        later.beat();
+        later.heartbeat();
         ClassicClient again = new ClassicClient(coordinator);
         again.protocolType = "connect";
         assertEquals(
@@ -332,12 +332,12 @@ final class MigrationTest {
     }
 
     @Test
-    void emptyGroupIsWhoseverMemberComesNextAndItsOffsetsStay() {
+    void emptyGroupTakesTheProtocolOfTheNextMemberAndKeepsItsOffsets() {
         EmbeddedClient old = alone();
         assertEquals(ErrorCode.NONE, commit(old.client.memberId, old.client.generation, 8));
         old.client.leave();
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         assertEquals("t-0 t-1 t-2 t-3", fresh.owned());
         assertEquals("consumer", type());
         assertEquals(42, new OffsetClient(coordinator, GROUP).committed(0));
@@ -354,22 +354,22 @@ final class MigrationTest {
 
     @Test
     void operatorRemovesAStaticMemberOfEitherProtocol() {
-        ConsumerClient fixed = ConsumerClient.fixed(coordinator, "new", "one");
-        fixed.beat();
+        ConsumerClient fixed = ConsumerClient.staticMember(coordinator, "new", "one");
+        fixed.heartbeat();
         ClassicClient operator = new ClassicClient(coordinator);
-        var answer = operator.leave(
+        var response = operator.leave(
                 MemberIdentity.builder().groupInstanceId("one").build(),
                 MemberIdentity.builder().groupInstanceId("two").build());
         assertEquals(
                 List.of(ErrorCode.NONE.code(), ErrorCode.UNKNOWN_MEMBER_ID.code()),
-                answer.members().stream().map(m -> m.errorCode()).toList());
+                response.members().stream().map(m -> m.errorCode()).toList());
         assertEquals("Empty", fixed.describe().groupState());
     }
 
     @Test
     void commitsAreCheckedByTheProtocolOfTheirMember() {
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
-        fresh.beat();
+        fresh.heartbeat();
         EmbeddedClient old = new EmbeddedClient(coordinator);
         old.join();
         int epoch = fresh.self.epoch();

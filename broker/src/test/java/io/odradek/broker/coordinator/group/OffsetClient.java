@@ -37,8 +37,8 @@ record OffsetClient(TestCoordinator coordinator, String group) {
         return request(Limits.ZERO_UUID, partitions);
     }
 
-    Answer<OffsetCommitResponse> send(int version, OffsetCommitRequest request) {
-        return coordinator.ask(version, (to, from, reply, now, out) -> to.offsetCommit(from, request, reply, now, out));
+    CapturedResponse<OffsetCommitResponse> send(int version, OffsetCommitRequest request) {
+        return coordinator.submit(version, (to, from, reply, now, out) -> to.offsetCommit(from, request, reply, now, out));
     }
 
     /** The error of the first partition. */
@@ -70,7 +70,7 @@ record OffsetClient(TestCoordinator coordinator, String group) {
         OffsetFetchRequestGroup request =
                 OffsetFetchRequestGroup.builder().groupId(group).topics(topics).build();
         return coordinator
-                .<OffsetFetchResponseGroup>ask(
+                .<OffsetFetchResponseGroup>submit(
                         9, (to, from, reply, now, out) -> to.offsetFetch(from, request, true, reply, now, out))
                 .get();
     }
@@ -94,7 +94,7 @@ record OffsetClient(TestCoordinator coordinator, String group) {
                         new OffsetDeleteRequestTopic(topic, List.of(new OffsetDeleteRequestPartition(partition)))))
                 .build();
         return coordinator
-                .<OffsetDeleteResponse>ask(
+                .<OffsetDeleteResponse>submit(
                         0, (to, from, reply, now, out) -> to.offsetDelete(from, request, reply, now, out))
                 .get();
     }

@@ -39,73 +39,73 @@ class OffsetExpiryTest {
     @Test
     void offsetsOfAGroupWithoutMembersExpireAfterTheCommitAndTheGroupWithThem() {
         offsets.commit(8, offsets.request(at(0, 1)).build());
-        coordinator.pass(RETENTION_MS - 1);
+        coordinator.advanceMs(RETENTION_MS - 1);
         assertEquals(1, offsets.committed(0));
-        coordinator.pass(CHECK_MS);
+        coordinator.advanceMs(CHECK_MS);
         assertEquals(-1, offsets.committed(0));
-        assertEquals(List.of(), AdministrationTest.list(coordinator, List.of(), List.of()));
+        assertEquals(List.of(), GroupAdministrationTest.list(coordinator, List.of(), List.of()));
         coordinator.failOver();
         assertEquals(-1, offsets.committed(0));
     }
 
     @Test
-    void offsetsThatAreReadDoNotExpire() {
+    void offsetsOfSubscribedTopicsDoNotExpire() {
         ClassicClient member = member();
         offsets.commit(member, 1);
-        coordinator.pass(3 * RETENTION_MS);
+        coordinator.advanceMs(3 * RETENTION_MS);
         assertEquals(1, offsets.committed(0));
     }
 
     @Test
-    void offsetsOfATopicThatALivingGroupNoLongerReadsExpireAfterTheCommit() {
+    void offsetsOfAnUnsubscribedTopicExpireAfterTheCommit() {
         ClassicClient member = member();
         offsets.commit(member, 1);
         member.protocols = List.of(ClassicClient.protocol("range", "other"));
         member.joined(member.join());
         member.sync(Map.of());
-        coordinator.pass(RETENTION_MS - 1);
+        coordinator.advanceMs(RETENTION_MS - 1);
         assertEquals(1, offsets.committed(0));
-        coordinator.pass(CHECK_MS);
+        coordinator.advanceMs(CHECK_MS);
         assertEquals(-1, offsets.committed(0));
         assertEquals(ErrorCode.NONE, member.heartbeat());
     }
 
     @Test
-    void retentionBeginsWhenTheGroupBecomesEmptyAndAnotherCoordinatorKnowsSince() {
+    void retentionBeginsWhenTheGroupBecomesEmptyAndSurvivesAFailover() {
         ClassicClient member = member();
         offsets.commit(member, 1);
-        coordinator.pass(RETENTION_MS / 2);
+        coordinator.advanceMs(RETENTION_MS / 2);
         member.leave();
-        coordinator.pass(RETENTION_MS / 2);
+        coordinator.advanceMs(RETENTION_MS / 2);
         coordinator.failOver();
-        coordinator.pass(RETENTION_MS / 2 - 1);
+        coordinator.advanceMs(RETENTION_MS / 2 - 1);
         assertEquals(1, offsets.committed(0));
-        coordinator.pass(CHECK_MS);
+        coordinator.advanceMs(CHECK_MS);
         assertEquals(-1, offsets.committed(0));
     }
 
     @Test
-    void timeThatTheClientNamedGoesBeforeRetention() {
+    void clientRetentionTimeOverridesTheBrokers() {
         offsets.commit(4, offsets.request(at(0, 1)).retentionTimeMs(5_000).build());
-        coordinator.pass(CHECK_MS);
+        coordinator.advanceMs(CHECK_MS);
         assertEquals(-1, offsets.committed(0));
         offsets.commit(
                 4, offsets.request(at(0, 1)).retentionTimeMs(3 * RETENTION_MS).build());
-        coordinator.pass(2 * RETENTION_MS);
+        coordinator.advanceMs(2 * RETENTION_MS);
         assertEquals(1, offsets.committed(0));
     }
 
     @Test
-    void manyOffsetsExpireInTurns() {
+    void manyOffsetsExpireInSlices() {
         OffsetCommitRequestPartition[] partitions =
                 IntStream.range(0, 2_500).mapToObj(n -> at(n, n)).toArray(OffsetCommitRequestPartition[]::new);
         offsets.commit(4, offsets.request(partitions).retentionTimeMs(1).build());
         int before = coordinator.log().size();
-        coordinator.pass(CHECK_MS);
+        coordinator.advanceMs(CHECK_MS);
         assertEquals(1_000, coordinator.log().size() - before);
-        coordinator.pass(1);
+        coordinator.advanceMs(1);
         assertEquals(2_000, coordinator.log().size() - before);
-        coordinator.pass(1);
+        coordinator.advanceMs(1);
         assertEquals(2_500, coordinator.log().size() - before);
     }
 
@@ -125,20 +125,20 @@ class OffsetExpiryTest {
     }
 
     @Test
-    void offsetsOfADeletedTopicGoWithItButNotThoseOfItsNamesake() {
-        UUID anew = new UUID(3, 4);
+    void offsetsOfADeletedTopicAreRemovedButNotThoseOfItsRecreation() {
+        UUID recreated = new UUID(3, 4);
         coordinator.metadata(image(TOPIC));
         offsets.commit(10, offsets.request(TOPIC, at(0, 1)).build());
         offsets.commit(8, offsets.request(at(1, 1)).build());
-        offsets.commit(10, offsets.request(anew, at(2, 1)).build());
-        coordinator.metadata(image(anew));
+        offsets.commit(10, offsets.request(recreated, at(2, 1)).build());
+        coordinator.metadata(image(recreated));
         assertEquals(-1, offsets.committed(0));
         assertEquals(-1, offsets.committed(1), "nobody said which topic this was");
         assertEquals(1, offsets.committed(2));
     }
 
     @Test
-    void manyOffsetsOfADeletedTopicGoInTurns() {
+    void manyOffsetsOfADeletedTopicAreRemovedInSlices() {
         coordinator.metadata(image(TOPIC));
         for (int n = 0; n < 3; n++) {
             OffsetCommitRequestPartition[] partitions =
@@ -149,7 +149,7 @@ class OffsetExpiryTest {
         int before = coordinator.log().size();
         coordinator.metadata(ClusterImage.EMPTY);
         assertEquals(1_800, coordinator.log().size() - before);
-        coordinator.pass(1);
+        coordinator.advanceMs(1);
         assertEquals(2_700, coordinator.log().size() - before);
         assertTrue(new OffsetClient(coordinator, "group2").fetchAll().topics().isEmpty());
     }

@@ -40,7 +40,7 @@ class OffsetsTest {
     }
 
     @Test
-    void whatWasNeverCommittedIsMinusOneAndNoError() {
+    void missingOffsetIsMinusOneAndNoError() {
         OffsetFetchResponsePartitions none = offsets.fetch(Limits.ZERO_UUID, 3);
         assertEquals(-1, none.committedOffset());
         assertEquals(-1, none.committedLeaderEpoch());
@@ -50,7 +50,7 @@ class OffsetsTest {
     }
 
     @Test
-    void offsetsComeBackAsTheyWereCommittedAlsoFromAnotherCoordinator() {
+    void committedOffsetsAreReturnedAlsoAfterAFailover() {
         var partition = at(3, 42).toBuilder()
                 .committedLeaderEpoch(7)
                 .committedMetadata("mine")
@@ -68,7 +68,7 @@ class OffsetsTest {
     }
 
     @Test
-    void everyVersionOfCommitIsAnswered() {
+    void everyVersionOfCommitIsServed() {
         for (int version = 0; version <= 10; version++) {
             assertEquals(
                     ErrorCode.NONE,
@@ -79,18 +79,18 @@ class OffsetsTest {
     }
 
     @Test
-    void commitIsAnsweredOnlyOnceItIsInTheLog() {
+    void commitIsAcknowledgedOnlyOnceItIsReplicated() {
         coordinator.holdCommits();
-        Answer<OffsetCommitResponse> answer =
+        CapturedResponse<OffsetCommitResponse> response =
                 offsets.send(8, offsets.request(at(0, 1)).build());
-        assertFalse(answer.isThere());
+        assertFalse(response.isDone());
         coordinator.failOver();
-        assertFalse(answer.isThere());
+        assertFalse(response.isDone());
         assertEquals(-1, offsets.committed(0));
     }
 
     @Test
-    void recordSaysTheTopicsIdIfItIsKnownAndWhenItExpiresIfTheClientSays() {
+    void recordHasTheTopicIdAndExpiryTimeIfKnown() {
         offsets.commit(9, offsets.request(at(0, 1)).build());
         assertEquals(3, logged(0).version());
         offsets.commit(10, offsets.request(TOPIC, at(0, 1)).build());
@@ -119,23 +119,23 @@ class OffsetsTest {
                         at(0, 1).toBuilder().committedMetadata("x".repeat(4097)).build(),
                         at(1, 1).toBuilder().committedMetadata("x".repeat(4096)).build())
                 .build();
-        var answer = offsets.send(8, request).get().topics().getFirst().partitions();
+        var response = offsets.send(8, request).get().topics().getFirst().partitions();
         assertEquals(
-                ErrorCode.OFFSET_METADATA_TOO_LARGE.code(), answer.getFirst().errorCode());
-        assertEquals(0, answer.getLast().errorCode());
+                ErrorCode.OFFSET_METADATA_TOO_LARGE.code(), response.getFirst().errorCode());
+        assertEquals(0, response.getLast().errorCode());
         assertEquals(-1, offsets.committed(0));
         assertEquals(1, offsets.committed(1));
     }
 
     @Test
-    void offsetOfATopicThatWasCreatedAnewDoesNotCount() {
+    void offsetOfARecreatedTopicIsIgnored() {
         offsets.commit(10, offsets.request(TOPIC, at(0, 5)).build());
         assertEquals(5, offsets.fetch(TOPIC, 0).committedOffset());
         assertEquals(-1, offsets.fetch(new UUID(3, 4), 0).committedOffset());
     }
 
     @Test
-    void onlyMembersOfTheRightGenerationCommitToALivingGroup() {
+    void onlyMembersOfTheCurrentGenerationCommitToANonEmptyGroup() {
         ClassicClient member = member();
         assertEquals(ErrorCode.NONE, offsets.commit(member, 10));
         assertEquals(
@@ -149,7 +149,7 @@ class OffsetsTest {
     }
 
     @Test
-    void membersCommitWhileTheyAreAskedToJoinAgainButNotBetweenJoinAndSync() {
+    void membersCommitWhilePreparingARebalanceButNotBetweenJoinAndSync() {
         ClassicClient member = member();
         ClassicClient second = new ClassicClient(coordinator);
         second.joinFully();
@@ -160,17 +160,17 @@ class OffsetsTest {
 
     @Test
     void fencedInstanceMayNotCommit() {
-        ClassicClient former = ClassicClient.fixed(coordinator, "a");
+        ClassicClient former = ClassicClient.staticMember(coordinator, "a");
         former.joined(former.join());
         former.sync(Map.of());
-        ClassicClient latter = ClassicClient.fixed(coordinator, "a");
+        ClassicClient latter = ClassicClient.staticMember(coordinator, "a");
         latter.joined(latter.join());
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, offsets.commit(former, 1));
         assertEquals(ErrorCode.NONE, offsets.commit(latter, 1));
     }
 
     @Test
-    void memberOfAGroupThatIsGoneIsToldSo() {
+    void commitToAMissingGroupIsRejected() {
         ClassicClient member = new ClassicClient(coordinator);
         member.memberId = "m";
         member.generation = 3;
@@ -186,23 +186,23 @@ class OffsetsTest {
     void commitKeepsAMembersSessionAlive() {
         ClassicClient member = member();
         for (int n = 0; n < 5; n++) {
-            coordinator.pass(9_000);
+            coordinator.advanceMs(9_000);
             assertEquals(ErrorCode.NONE, offsets.commit(member, n));
         }
     }
 
     @Test
-    void groupOfOffsetsOnlyIsShownEmptyAndTakesMembers() {
+    void groupOfOffsetsOnlyIsListedAsEmptyAndAcceptsMembers() {
         offsets.commit(8, offsets.request(at(0, 1)).build());
         coordinator.failOver();
-        var shown = AdministrationTest.list(coordinator, List.of(), List.of()).getFirst();
+        var shown = GroupAdministrationTest.list(coordinator, List.of(), List.of()).getFirst();
         assertEquals("Empty", shown.groupState());
         assertEquals("", shown.protocolType());
         assertEquals(ErrorCode.NONE, offsets.commit(member(), 2));
     }
 
     @Test
-    void offsetsOfATopicThatIsReadStayAndOthersGo() {
+    void onlyOffsetsOfUnsubscribedTopicsAreDeleted() {
         ClassicClient member = member();
         offsets.commit(member, 1);
         assertEquals(
@@ -229,16 +229,16 @@ class OffsetsTest {
     }
 
     @Test
-    void offsetsOfALivingGroupOfAnotherTypeStay() {
+    void offsetsOfANonEmptyGroupOfAnotherTypeAreNotDeleted() {
         ClassicClient worker = new ClassicClient(coordinator);
         worker.protocolType = "connect";
-        Answer<JoinGroupResponse> joined = worker.joinFully();
+        CapturedResponse<JoinGroupResponse> joined = worker.joinFully();
         worker.joined(joined);
         assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), offsets.delete("t", 0).errorCode());
     }
 
     @Test
-    void offsetsOfAGroupThatIsNotThereCannotBeDeleted() {
+    void offsetsOfAMissingGroupCannotBeDeleted() {
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND.code(), offsets.delete("t", 0).errorCode());
     }
 

@@ -40,15 +40,15 @@ final class StreamsChurnTest {
                 coordinator.metadata(
                         StreamsClient.topics(PARTITIONS, "streams.num.standby.replicas", "" + random.nextInt(3)));
             }
-            disturb(random);
-            assertApart();
+            injectFault(random);
+            assertExclusiveOwnership();
         }
         for (int round = 0; round < 100; round++) {
-            coordinator.pass(1_000);
+            coordinator.advanceMs(1_000);
             for (StreamsClient client : clients.values()) {
                 client.lag = 0;
                 assertEquals(ErrorCode.NONE, client.error());
-                assertApart();
+                assertExclusiveOwnership();
             }
         }
         assertEquals("Stable", StreamsClient.describe(coordinator).groupState());
@@ -57,21 +57,21 @@ final class StreamsChurnTest {
         assertTrue(loads.getMax() - loads.getMin() <= 1, loads::toString);
     }
 
-    private void disturb(Random random) {
+    private void injectFault(Random random) {
         String id = "abc".charAt(random.nextInt(3)) + "" + random.nextInt(2);
         StreamsClient client = clients.computeIfAbsent(id, _ -> new StreamsClient(coordinator, id));
-        coordinator.pass(random.nextInt(100));
+        coordinator.advanceMs(random.nextInt(100));
         switch (random.nextInt(40)) {
             case 0 -> client.leave(-1);
-            case 1 -> client.forget();
+            case 1 -> client.reset();
             case 2 -> failOver();
             case 3, 4, 5 -> client.lag = List.of(-1L, 0L, 500_000L).get(random.nextInt(3));
             case 6, 7 -> {
                 var _ = client.send();
-                var _ = client.beat();
+                var _ = client.heartbeat();
             }
             default -> {
-                var _ = client.beat();
+                var _ = client.heartbeat();
             }
         }
     }
@@ -94,7 +94,7 @@ final class StreamsChurnTest {
                 .build();
     }
 
-    private void assertApart() {
+    private void assertExclusiveOwnership() {
         Set<String> running = new HashSet<>();
         Set<String> open = new HashSet<>();
         for (StreamsClient client : clients.values()) {

@@ -4,7 +4,7 @@ import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
-import io.odradek.broker.coordinator.runtime.Step;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
@@ -26,7 +26,7 @@ final class StreamsClient {
     private static final long END_OFFSET = 1_000_000;
 
     final String id;
-    UnaryOperator<StreamsGroupHeartbeatRequest.Builder> saying = UnaryOperator.identity();
+    UnaryOperator<StreamsGroupHeartbeatRequest.Builder> customizer = UnaryOperator.identity();
     int epoch;
 
     /** Of each of its copies; negative if it does not tell. */
@@ -36,7 +36,7 @@ final class StreamsClient {
     private List<TaskIds> active = List.of();
     private List<TaskIds> standby = List.of();
     private List<TaskIds> warmup = List.of();
-    private boolean untold;
+    private boolean tasksUnreported;
     private int endpointEpoch;
 
     StreamsClient(TestCoordinator coordinator, String id) {
@@ -51,14 +51,14 @@ final class StreamsClient {
     }
 
     static DescribedGroup describe(TestCoordinator coordinator) {
-        return ask(
+        return runStep(
                 coordinator,
                 (protocol, to, _, out) -> out.reply(to, protocol.describe(ClassicClient.GROUP, (short) 1, true)));
     }
 
-    static <R> R ask(TestCoordinator coordinator, Step<StreamsProtocol, R> step) {
+    static <R> R runStep(TestCoordinator coordinator, CoordinatorStep<StreamsProtocol, R> step) {
         return coordinator
-                .<R>ask(1, (groups, _, to, now, out) -> groups.streams(step, to, now, out))
+                .<R>submit(1, (groups, _, to, now, out) -> groups.streams(step, to, now, out))
                 .get();
     }
 
@@ -66,23 +66,23 @@ final class StreamsClient {
         return id.substring(0, 1);
     }
 
-    StreamsGroupHeartbeatResponse beat() {
-        StreamsGroupHeartbeatResponse answer = send();
-        if (answer.errorCode() != ErrorCode.NONE.code()) {
-            forget();
-            return answer;
+    StreamsGroupHeartbeatResponse heartbeat() {
+        StreamsGroupHeartbeatResponse response = send();
+        if (response.errorCode() != ErrorCode.NONE.code()) {
+            reset();
+            return response;
         }
-        epoch = answer.memberEpoch();
-        endpointEpoch = answer.endpointInformationEpoch();
-        untold = false;
-        if (answer.activeTasks() != null) {
+        epoch = response.memberEpoch();
+        endpointEpoch = response.endpointInformationEpoch();
+        tasksUnreported = false;
+        if (response.activeTasks() != null) {
             var had = List.of(active, standby, warmup);
-            active = own(answer.activeTasks());
-            standby = own(answer.standbyTasks());
-            warmup = own(answer.warmupTasks());
-            untold = !had.equals(List.of(active, standby, warmup));
+            active = toRequestTasks(response.activeTasks());
+            standby = toRequestTasks(response.standbyTasks());
+            warmup = toRequestTasks(response.warmupTasks());
+            tasksUnreported = !had.equals(List.of(active, standby, warmup));
         }
-        return answer;
+        return response;
     }
 
     /** Without taking the answer in, as when it is lost. */
@@ -93,32 +93,32 @@ final class StreamsClient {
                         .groupId(ClassicClient.GROUP)
                         .memberId(id)
                         .memberEpoch(epoch);
-        if (untold) {
+        if (tasksUnreported) {
             request.activeTasks(active).standbyTasks(standby).warmupTasks(warmup);
         }
         if (lag >= 0) {
             request.taskOffsets(offsets(END_OFFSET - lag)).taskEndOffsets(offsets(END_OFFSET));
         }
-        untold = true;
-        var sent = saying.apply(request.endpointInformationEpoch(endpointEpoch)).build();
+        tasksUnreported = true;
+        var sent = customizer.apply(request.endpointInformationEpoch(endpointEpoch)).build();
         RequestOrigin from = new RequestOrigin((short) 1, "client", "/10.0.0.1");
-        return ask(
+        return runStep(
                 coordinator,
                 (protocol, to, now, out) ->
                         out.reply(to, protocol.heartbeat(from, sent, now, out).response()));
     }
 
     ErrorCode error() {
-        return ErrorCode.forCode(beat().errorCode());
+        return ErrorCode.forCode(heartbeat().errorCode());
     }
 
-    void leave(int how) {
-        epoch = how;
+    void leave(int leaveEpoch) {
+        epoch = leaveEpoch;
         var _ = send();
-        forget();
+        reset();
     }
 
-    void forget() {
+    void reset() {
         epoch = 0;
         active = List.of();
         standby = List.of();
@@ -150,7 +150,7 @@ final class StreamsClient {
                 .toList();
     }
 
-    private static List<TaskIds> own(@Nullable List<StreamsGroupHeartbeatResponse.TaskIds> given) {
+    private static List<TaskIds> toRequestTasks(@Nullable List<StreamsGroupHeartbeatResponse.TaskIds> given) {
         return Objects.requireNonNull(given).stream()
                 .map(ids -> new TaskIds(ids.subtopologyId(), ids.partitions()))
                 .toList();

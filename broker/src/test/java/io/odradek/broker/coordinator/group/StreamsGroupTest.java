@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.coordinator.group.consumer.Topics;
-import io.odradek.broker.coordinator.group.streams.Status;
+import io.odradek.broker.coordinator.group.streams.StreamsGroupStatus;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
@@ -39,16 +39,16 @@ final class StreamsGroupTest {
     @Test
     void tasksWaitForTopicsAndForTheInitialDelay() {
         coordinator.metadata(ClusterImage.EMPTY);
-        assertTrue(says(Status.MISSING_SOURCE_TOPICS, a.beat()));
+        assertTrue(hasStatus(StreamsGroupStatus.MISSING_SOURCE_TOPICS, a.heartbeat()));
         assertEquals("NotReady", state());
         coordinator.metadata(Topics.image(Map.of("t", 2)));
-        assertTrue(says(Status.MISSING_INTERNAL_TOPICS, a.beat()));
+        assertTrue(hasStatus(StreamsGroupStatus.MISSING_INTERNAL_TOPICS, a.heartbeat()));
         coordinator.metadata(StreamsClient.topics(2, DELAY, "3000"));
-        var waiting = a.beat();
-        assertTrue(says(Status.ASSIGNMENT_DELAYED, waiting) && waiting.heartbeatIntervalMs() < 1_000);
+        var waiting = a.heartbeat();
+        assertTrue(hasStatus(StreamsGroupStatus.ASSIGNMENT_DELAYED, waiting) && waiting.heartbeatIntervalMs() < 1_000);
         assertEquals("Assigning", state());
-        coordinator.pass(3_000);
-        assertEquals(5_000, a.beat().heartbeatIntervalMs());
+        coordinator.advanceMs(3_000);
+        assertEquals(5_000, a.heartbeat().heartbeatIntervalMs());
         assertEquals(ALL, a.active());
         assertEquals("Stable", state());
     }
@@ -63,13 +63,13 @@ final class StreamsGroupTest {
     }
 
     @Test
-    void whoDoesNotGiveUpInTimeIsPutOut() {
+    void memberThatDoesNotRevokeInTimeIsRemoved() {
         settle(a);
         settle(b);
         assertEquals(List.of(), b.active());
         assertEquals("Reconciling", state());
         var _ = a.send();
-        coordinator.pass(StreamsSamples.REBALANCE_TIMEOUT_MS);
+        coordinator.advanceMs(StreamsSamples.REBALANCE_TIMEOUT_MS);
         settle(b);
         assertEquals(ALL, b.active());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.error());
@@ -88,16 +88,16 @@ final class StreamsGroupTest {
     }
 
     @Test
-    void aWarmUpIsWaitedForOnlyWhileItGains() {
+    void aWarmUpIsAwaitedOnlyWhileItMakesProgress() {
         beginWarmUp();
         for (int i = 0; i < 10; i++) {
             b.lag--;
-            coordinator.pass(30_000);
+            coordinator.advanceMs(30_000);
             settle(a, b);
         }
         assertEquals(List.of("1_1"), b.warmup());
         for (int i = 0; i < 5; i++) {
-            coordinator.pass(30_000);
+            coordinator.advanceMs(30_000);
             settle(a, b);
         }
         assertEquals(List.of("0_1", "1_1"), b.active());
@@ -111,7 +111,7 @@ final class StreamsGroupTest {
             reportWithoutEndOffset(0);
         }
         assertEquals(8, b.active().size());
-        assertEquals(60_000, b.beat().taskOffsetIntervalMs());
+        assertEquals(60_000, b.heartbeat().taskOffsetIntervalMs());
     }
 
     @Test
@@ -121,7 +121,7 @@ final class StreamsGroupTest {
             reportWithoutEndOffset(second * 50_000L);
         }
         assertEquals(List.of("1_1"), b.warmup());
-        assertEquals(1_000, b.beat().taskOffsetIntervalMs());
+        assertEquals(1_000, b.heartbeat().taskOffsetIntervalMs());
         for (int second = 0; second < 7; second++) {
             reportWithoutEndOffset(1_500_000L + second * 100L);
         }
@@ -131,18 +131,18 @@ final class StreamsGroupTest {
     @Test
     void aTaskWithoutOffsetLagsByItsEndOffset() {
         settle(a);
-        b.saying = request -> request.taskOffsets(List.of()).taskEndOffsets(b.offsets(10_001));
+        b.customizer = request -> request.taskOffsets(List.of()).taskEndOffsets(b.offsets(10_001));
         settle(a, b);
         assertEquals(List.of("1_1"), b.warmup());
-        b.saying = request -> request.taskOffsets(List.of()).taskEndOffsets(b.offsets(0));
+        b.customizer = request -> request.taskOffsets(List.of()).taskEndOffsets(b.offsets(0));
         settle(a, b);
         assertEquals(List.of("0_1", "1_1"), b.active());
     }
 
     /** One second of what Kafka Streams reports for a task with an empty changelog. */
     private void reportWithoutEndOffset(long offset) {
-        b.saying = request -> request.taskOffsets(b.offsets(offset)).taskEndOffsets(b.offsets(Long.MAX_VALUE));
-        coordinator.pass(1_000);
+        b.customizer = request -> request.taskOffsets(b.offsets(offset)).taskEndOffsets(b.offsets(Long.MAX_VALUE));
+        coordinator.advanceMs(1_000);
         settle(a, b);
     }
 
@@ -154,10 +154,10 @@ final class StreamsGroupTest {
     }
 
     @Test
-    void aStaticMemberFindsItsTasksAgainAndNobodyElseNotices() {
+    void aStaticMemberRegainsItsTasksWithoutARebalance() {
         StreamsClient again = new StreamsClient(coordinator, "a2");
-        a.saying = request -> request.instanceId("i");
-        again.saying = a.saying;
+        a.customizer = request -> request.instanceId("i");
+        again.customizer = a.customizer;
         settle(a, b);
         List<String> had = a.active();
         assertEquals(ErrorCode.UNRELEASED_INSTANCE_ID, again.error());
@@ -176,48 +176,48 @@ final class StreamsGroupTest {
         List<String> had = b.active();
         b.leave(-1);
         assertEquals("Assigning", state());
-        var _ = b.beat();
+        var _ = b.heartbeat();
         assertEquals(had, b.active());
     }
 
     @Test
     void anotherTopologyWaitsUntilTheGroupIsEmpty() {
         settle(a);
-        b.saying = request -> request.topology(StreamsSamples.topology(StreamsSamples.splitter("t")));
+        b.customizer = request -> request.topology(StreamsSamples.topology(StreamsSamples.splitter("t")));
         assertEquals(ErrorCode.INVALID_REQUEST, b.error());
-        coordinator.pass(45_000);
+        coordinator.advanceMs(45_000);
         assertEquals(ErrorCode.NONE, b.error());
         assertEquals(List.of("0_0", "0_1"), b.active());
     }
 
     @Test
-    void aShutdownIsAskedOfAllUntilAllHaveGone() {
+    void aShutdownRequestReachesAllMembersUntilTheGroupIsEmpty() {
         settle(a, b);
-        a.saying = request -> request.shutdownApplication(true);
+        a.customizer = request -> request.shutdownApplication(true);
         a.leave(-1);
-        assertTrue(says(Status.SHUTDOWN_APPLICATION, b.beat()));
+        assertTrue(hasStatus(StreamsGroupStatus.SHUTDOWN_APPLICATION, b.heartbeat()));
         b.leave(-1);
-        assertFalse(says(Status.SHUTDOWN_APPLICATION, b.beat()));
+        assertFalse(hasStatus(StreamsGroupStatus.SHUTDOWN_APPLICATION, b.heartbeat()));
     }
 
     @Test
-    void aMemberIsToldWhichTagsItLacks() {
+    void statusNamesMissingClientTags() {
         coordinator.metadata(StreamsClient.topics(2, "streams.rack.aware.assignment.tags", "zone"));
-        b.saying = request -> request.clientTags(List.of(new StreamsGroupHeartbeatRequest.KeyValue("zone", "east")));
-        assertTrue(says(Status.MISSING_CLIENT_TAGS, a.beat()));
-        assertFalse(says(Status.MISSING_CLIENT_TAGS, b.beat()));
+        b.customizer = request -> request.clientTags(List.of(new StreamsGroupHeartbeatRequest.KeyValue("zone", "east")));
+        assertTrue(hasStatus(StreamsGroupStatus.MISSING_CLIENT_TAGS, a.heartbeat()));
+        assertFalse(hasStatus(StreamsGroupStatus.MISSING_CLIENT_TAGS, b.heartbeat()));
     }
 
     @Test
     void endpointsAreSentWhenTheyHaveChanged() {
-        a.saying = request -> request.userEndpoint(new StreamsGroupHeartbeatRequest.Endpoint("a", 80));
+        a.customizer = request -> request.userEndpoint(new StreamsGroupHeartbeatRequest.Endpoint("a", 80));
         settle(a, b);
         coordinator.failOver();
-        assertNull(a.beat().partitionsByUserEndpoint());
+        assertNull(a.heartbeat().partitionsByUserEndpoint());
         b.leave(-1);
         assertEquals(
                 List.of(new TopicPartition("t", List.of(0, 1)), new TopicPartition("words", List.of(0, 1))),
-                Objects.requireNonNull(a.beat().partitionsByUserEndpoint())
+                Objects.requireNonNull(a.heartbeat().partitionsByUserEndpoint())
                         .getFirst()
                         .activePartitions());
     }
@@ -249,12 +249,12 @@ final class StreamsGroupTest {
         ConsumerClient consumer = new ConsumerClient(coordinator, "c", "t");
         settle(a);
         assertEquals(ErrorCode.NONE, commit(a.epoch, 0));
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, consumer.refused());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, consumer.heartbeatError());
         assertEquals(
                 ErrorCode.INCONSISTENT_GROUP_PROTOCOL.code(),
                 new ClassicClient(coordinator).join().get().errorCode());
         a.leave(-1);
-        var _ = consumer.beat();
+        var _ = consumer.heartbeat();
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, a.error());
         assertEquals(ErrorCode.NONE, consumer.leave(-1));
         settle(a);
@@ -268,25 +268,25 @@ final class StreamsGroupTest {
 
     @Test
     void oneMemberIsAskedForTheDescriptionAndAgainAfterAFailover() {
-        assertTrue(a.beat().topologyDescriptionRequired());
-        assertFalse(b.beat().topologyDescriptionRequired());
+        assertTrue(a.heartbeat().topologyDescriptionRequired());
+        assertFalse(b.heartbeat().topologyDescriptionRequired());
         assertEquals(ErrorCode.NONE, describeAs("source"));
         assertNotNull(StreamsClient.describe(coordinator).topologyDescription());
-        assertFalse(a.beat().topologyDescriptionRequired());
+        assertFalse(a.heartbeat().topologyDescriptionRequired());
         coordinator.failOver();
-        assertTrue(a.beat().topologyDescriptionRequired());
+        assertTrue(a.heartbeat().topologyDescriptionRequired());
         assertEquals(
                 ErrorCode.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
                 describeAs(Collections.nCopies(2_000, "n".repeat(1_000)).toArray(String[]::new)));
-        assertFalse(a.beat().topologyDescriptionRequired());
+        assertFalse(a.heartbeat().topologyDescriptionRequired());
     }
 
     private ErrorCode describeAs(String... nodes) {
         var request = StreamsSamples.description(ClassicClient.GROUP, a.id, nodes);
-        return StreamsClient.ask(
+        return StreamsClient.runStep(
                 coordinator,
                 (protocol, to, _, out) -> out.reply(
-                        to, ErrorCode.forCode(protocol.keepDescription(request).errorCode())));
+                        to, ErrorCode.forCode(protocol.updateDescription(request).errorCode())));
     }
 
     private short deleteOffset(String topic) {
@@ -317,7 +317,7 @@ final class StreamsGroupTest {
         return StreamsClient.describe(coordinator).groupState();
     }
 
-    private static boolean says(Status status, StreamsGroupHeartbeatResponse answer) {
-        return Objects.requireNonNull(answer.status()).stream().anyMatch(status::is);
+    private static boolean hasStatus(StreamsGroupStatus status, StreamsGroupHeartbeatResponse response) {
+        return Objects.requireNonNull(response.status()).stream().anyMatch(status::is);
     }
 }

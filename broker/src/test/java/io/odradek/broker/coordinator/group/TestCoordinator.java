@@ -4,8 +4,8 @@ import io.odradek.broker.coordinator.group.shared.GroupMemory;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.group.shared.TopicVisibility;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 final class TestCoordinator {
     static final long WALL_MS = 1_700_000_000_000L;
 
-    private record Step<R>(ReplyTo<R> to, R answer) {
+    private record PendingReply<R>(ReplyTo<R> to, R response) {
         void send() {
-            to.send(answer);
+            to.send(response);
         }
     }
 
     private final GroupSettings settings;
     private final Supplier<GroupMemory> memory;
     private final List<CoordinatorRecord> log = new ArrayList<>();
-    private final List<Step<?>> waiting = new ArrayList<>();
+    private final List<PendingReply<?>> waiting = new ArrayList<>();
     private int committed;
     private boolean commits = true;
     private ClusterImage image = ClusterImage.EMPTY;
@@ -44,15 +44,15 @@ final class TestCoordinator {
 
     private GroupCoordinator coordinator;
 
-    private final Effects effects = new Effects() {
+    private final CoordinatorEffects effects = new CoordinatorEffects() {
         @Override
         public void append(CoordinatorRecord record) {
-            log.add(asRead(record));
+            log.add(roundTrip(record));
         }
 
         @Override
-        public <R> void reply(ReplyTo<R> to, R answer) {
-            waiting.add(new Step<>(to, answer));
+        public <R> void reply(ReplyTo<R> to, R response) {
+            waiting.add(new PendingReply<>(to, response));
         }
     };
 
@@ -70,36 +70,36 @@ final class TestCoordinator {
         this.settings = settings;
         this.coordinator = new GroupCoordinator(settings, new Random(1), _ -> {}, memory.get());
         coordinator.loaded(image, now(), effects);
-        settle();
+        commitAndReply();
     }
 
     /** What a request does, given the coordinator, the time and where effects go. */
     interface Request<R> {
-        void go(GroupRequests to, RequestOrigin from, ReplyTo<R> reply, Now now, Effects out);
+        void run(GroupRequests to, RequestOrigin from, ReplyTo<R> reply, StepTime now, CoordinatorEffects out);
     }
 
-    <R> Answer<R> ask(int version, Request<R> request) {
-        return ask(version, "client", request);
+    <R> CapturedResponse<R> submit(int version, Request<R> request) {
+        return submit(version, "client", request);
     }
 
-    <R> Answer<R> ask(int version, String clientId, Request<R> request) {
-        Answer<R> answer = new Answer<>(version);
-        request.go(
+    <R> CapturedResponse<R> submit(int version, String clientId, Request<R> request) {
+        CapturedResponse<R> response = new CapturedResponse<>(version);
+        request.run(
                 coordinator,
                 new RequestOrigin((short) version, clientId, "/10.0.0.1", visibility),
-                answer,
+                response,
                 now(),
                 effects);
-        settle();
-        return answer;
+        commitAndReply();
+        return response;
     }
 
-    Now now() {
-        return new Now(nowMs, WALL_MS + nowMs);
+    StepTime now() {
+        return new StepTime(nowMs, WALL_MS + nowMs);
     }
 
     /** Lets time pass, from deadline to deadline. */
-    void pass(long ms) {
+    void advanceMs(long ms) {
         long until = nowMs + ms;
         while (true) {
             long next = coordinator.nextDeadlineMs().orElse(Long.MAX_VALUE);
@@ -108,7 +108,7 @@ final class TestCoordinator {
             }
             nowMs = Math.max(nowMs, next);
             coordinator.onTime(now(), effects);
-            settle();
+            commitAndReply();
         }
         nowMs = until;
     }
@@ -117,7 +117,7 @@ final class TestCoordinator {
         ImageDelta delta = ImageDelta.between(image, next);
         image = next;
         coordinator.onMetadata(next, delta, now(), effects);
-        settle();
+        commitAndReply();
     }
 
     /** From now on nothing is committed and nobody answered. */
@@ -128,7 +128,7 @@ final class TestCoordinator {
     /** Commits what waited and goes on committing. */
     void releaseCommits() {
         commits = true;
-        settle();
+        commitAndReply();
     }
 
     /** Another broker takes over, with what was committed. */
@@ -140,22 +140,22 @@ final class TestCoordinator {
         coordinator = new GroupCoordinator(settings, new Random(nowMs), _ -> {}, memory.get());
         log.forEach(coordinator::replay);
         coordinator.loaded(image, now(), effects);
-        settle();
+        commitAndReply();
     }
 
-    private void settle() {
+    private void commitAndReply() {
         if (commits) {
             committed = log.size();
-            List<Step<?>> ready = List.copyOf(waiting);
+            List<PendingReply<?>> ready = List.copyOf(waiting);
             waiting.clear();
-            ready.forEach(Step::send);
+            ready.forEach(PendingReply::send);
         }
     }
 
     /** Puts a record into the log that another version of a coordinator wrote. */
     void write(CoordinatorRecord record) {
-        log.add(asRead(record));
-        settle();
+        log.add(roundTrip(record));
+        commitAndReply();
     }
 
     List<CoordinatorRecord> log() {
@@ -172,7 +172,7 @@ final class TestCoordinator {
     }
 
     /** A record as a reader of the log finds it. */
-    static CoordinatorRecord asRead(CoordinatorRecord record) {
+    static CoordinatorRecord roundTrip(CoordinatorRecord record) {
         return CoordinatorRecord.readGroup(record.keyBytes(), record.valueBytes())
                 .orElseThrow();
     }

@@ -50,7 +50,7 @@ final class CoordinatorRuntimeTest {
                         },
                         CoordinatorRecord::readGroup,
                         false),
-                new RuntimeSettings(loadBytes, REPLY_TIMEOUT_MS, compression),
+                new CoordinatorRuntimeSettings(loadBytes, REPLY_TIMEOUT_MS, compression),
                 _ -> null);
     }
 
@@ -63,18 +63,18 @@ final class CoordinatorRuntimeTest {
 
     /** Leads and has loaded what there was. */
     private void lead() {
-        coordinators.begins(partition);
+        coordinators.onBecomeLeader(partition);
         settle();
     }
 
     private void commitAll() {
         partition.highWatermark = partition.logEndOffset();
-        coordinators.committed(partition);
+        coordinators.onHighWatermark(partition);
     }
 
-    private Reply ask(Access access, Step<Counters, Long> step) {
+    private Reply submit(CoordinatorAccess access, CoordinatorStep<Counters, Long> step) {
         Reply reply = new Reply();
-        coordinators.ask(partition.key(), access, step, reply);
+        coordinators.submit(partition.key(), access, step, reply);
         return reply;
     }
 
@@ -83,19 +83,19 @@ final class CoordinatorRuntimeTest {
     }
 
     private Reply add(String name, int records) {
-        return ask(Access.WRITE, (machine, to, now, out) -> machine.add(name, records, to, out));
+        return submit(CoordinatorAccess.WRITE, (machine, to, now, out) -> machine.add(name, records, to, out));
     }
 
     private Reply get(String name) {
-        return ask(Access.READ, (machine, to, now, out) -> machine.get(name, to, out));
+        return submit(CoordinatorAccess.READ, (machine, to, now, out) -> machine.get(name, to, out));
     }
 
     private Reply park() {
-        return ask(Access.READ, (machine, to, now, out) -> machine.park(to));
+        return submit(CoordinatorAccess.READ, (machine, to, now, out) -> machine.park(to));
     }
 
     @Test
-    void anAnswerWaitsUntilItsRecordsAreCommitted() {
+    void aResponseWaitsUntilItsRecordsAreCommitted() {
         lead();
         Reply first = add("a");
         shard.run();
@@ -109,20 +109,20 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void theLogStartsWithWhatWasRestatedOnceThatIsCommitted() {
+    void theLogStartsAtTheSnapshotOnceThatIsCommitted() {
         lead();
         add("a", 10);
-        machines.getLast().restates = true;
+        machines.getLast().snapshotDue = true;
         add("b", 5);
         shard.run();
         assertEquals(List.of(15, 2), partition.batches);
         partition.highWatermark = 15;
-        coordinators.committed(partition);
+        coordinators.onHighWatermark(partition);
         assertEquals(0, partition.logStartOffset());
         commitAll();
         assertEquals(15, partition.logStartOffset());
 
-        coordinators.ends(partition);
+        coordinators.onResign(partition);
         partition.newEpoch();
         lead();
         assertEquals(2, machines.getLast().replayed);
@@ -130,7 +130,7 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void stepsOfOneTurnShareABatch() {
+    void stepsOfOneIterationShareABatch() {
         lead();
         List<Reply> replies = List.of(add("a"), add("a"), add("b", 3), get("a"));
         assertEquals(List.of(), partition.batches, "the turn is not over");
@@ -153,7 +153,7 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void anAnswerThatWaitsTooLongFailsAndTheStateStays() {
+    void aResponseThatWaitsTooLongFailsAndTheStateStays() {
         lead();
         Reply late = add("a");
         shard.advanceMs(REPLY_TIMEOUT_MS - 1);
@@ -166,54 +166,54 @@ final class CoordinatorRuntimeTest {
 
     /** Of a transaction whose end is decided the partitions must hear, or it never ends. */
     @Test
-    void anOrderIsCarriedOutHoweverLateItIsCommitted() {
+    void aCommandRunsHoweverLateItIsCommitted() {
         lead();
-        List<Object> carriedOut = new ArrayList<>();
+        List<Object> executed = new ArrayList<>();
         ReplyTo<String> orders = new ReplyTo<>() {
             @Override
             public void send(String order) {
-                carriedOut.add(order);
+                executed.add(order);
             }
 
             @Override
-            public void fail(ErrorCode why) {
-                carriedOut.add(why);
+            public void fail(ErrorCode error) {
+                executed.add(error);
             }
 
             @Override
-            public boolean isPatient() {
+            public boolean neverTimesOut() {
                 return true;
             }
         };
-        Reply client = ask(Access.WRITE, (machine, to, now, out) -> {
+        Reply client = submit(CoordinatorAccess.WRITE, (machine, to, now, out) -> {
             machine.add("a", 1, to, out);
             out.reply(orders, "tell them");
         });
         shard.run();
         shard.advanceMs(10 * REPLY_TIMEOUT_MS);
         assertEquals("COORDINATOR_NOT_AVAILABLE", client.toString());
-        assertEquals(List.of(), carriedOut);
+        assertEquals(List.of(), executed);
         commitAll();
-        assertEquals(List.of("tell them"), carriedOut);
+        assertEquals(List.of("tell them"), executed);
     }
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void whatWasDecidedIsThereForTheNextLeader(Compression compression) {
+    void appendedStateIsLoadedByTheNextLeader(Compression compression) {
         ShardCoordinators<Counters> before = coordinators(compression, 100);
-        before.begins(partition);
+        before.onBecomeLeader(partition);
         settle();
         for (int i = 0; i < 500; i++) {
             String name = "n" + i % 7;
             Reply reply = new Reply();
-            before.ask(
+            before.submit(
                     partition.key(),
-                    Access.WRITE,
+                    CoordinatorAccess.WRITE,
                     (machine, to, now, out) -> machine.add(name, 1 + name.length() % 2, to, out),
                     reply);
             shard.run();
         }
-        before.ends(partition);
+        before.onResign(partition);
         partition.newEpoch();
         lead();
         assertEquals("", get("n3").toString(), "the last leader's records are not committed yet");
@@ -223,13 +223,13 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void whileItLoadsEverybodyIsToldSo() {
+    void requestsFailWithLoadInProgressWhileLoading() {
         lead();
         add("a");
         settle();
-        coordinators.ends(partition);
+        coordinators.onResign(partition);
         partition.newEpoch();
-        coordinators.begins(partition);
+        coordinators.onBecomeLeader(partition);
         assertEquals("COORDINATOR_LOAD_IN_PROGRESS", get("a").toString());
         settle();
         commitAll();
@@ -237,13 +237,13 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void aLongLogIsReplayedInManyTurns() {
+    void aLongLogIsReplayedInManySlices() {
         lead();
         add("a", 100_000);
         settle();
-        coordinators.ends(partition);
+        coordinators.onResign(partition);
         partition.newEpoch();
-        coordinators.begins(partition);
+        coordinators.onBecomeLeader(partition);
         disk.run();
         shard.run();
         settle();
@@ -253,14 +253,14 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void whoeverWaitsIsToldThatTheCoordinatorMoved() {
+    void pendingRequestsFailWithNotCoordinatorWhenItMoves() {
         lead();
         Reply parked = park();
         shard.run();
         Reply uncommitted = add("a");
         shard.run();
         Reply unwritten = add("a");
-        coordinators.ends(partition);
+        coordinators.onResign(partition);
         assertEquals("NOT_COORDINATOR", unwritten.toString());
         assertEquals("NOT_COORDINATOR", uncommitted.toString());
         assertEquals("NOT_COORDINATOR", parked.toString());
@@ -271,33 +271,33 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void theyAreToldInTheOrderInWhichTheyCame() {
+    void pendingRequestsFailInArrivalOrder() {
         lead();
-        List<Integer> told = new ArrayList<>();
-        List<Integer> came = new ArrayList<>();
+        List<Integer> results = new ArrayList<>();
+        List<Integer> arrived = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             int number = i;
-            came.add(number);
+            arrived.add(number);
             ReplyTo<Long> reply = new ReplyTo<>() {
                 @Override
-                public void send(Long answer) {
-                    throw new AssertionError("answered: " + answer);
+                public void send(Long response) {
+                    throw new AssertionError("answered: " + response);
                 }
 
                 @Override
-                public void fail(ErrorCode why) {
-                    told.add(number);
+                public void fail(ErrorCode error) {
+                    results.add(number);
                 }
             };
-            coordinators.ask(partition.key(), Access.READ, (machine, to, now, out) -> machine.park(to), reply);
+            coordinators.submit(partition.key(), CoordinatorAccess.READ, (machine, to, now, out) -> machine.park(to), reply);
         }
         shard.run();
-        coordinators.ends(partition);
-        assertEquals(came, told);
+        coordinators.onResign(partition);
+        assertEquals(arrived, results);
     }
 
     @Test
-    void aRequestParkedInTheMachineIsAnsweredByALaterStep() {
+    void aParkedRequestIsCompletedByALaterStep() {
         lead();
         Reply parked = park();
         shard.advanceMs(100 * REPLY_TIMEOUT_MS);
@@ -309,18 +309,18 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void whatCannotBeAppendedIsForgotten() {
+    void stateIsReloadedWhenAnAppendFails() {
         lead();
         add("a");
         shard.run();
         commitAll();
         partition.refuseNext = true;
         Reply refused = add("a");
-        Reply readInTheSameTurn = get("a");
+        Reply readInTheSameIteration = get("a");
         Reply parked = park();
         shard.run();
         assertEquals("COORDINATOR_NOT_AVAILABLE", refused.toString());
-        assertEquals("COORDINATOR_NOT_AVAILABLE", readInTheSameTurn.toString());
+        assertEquals("COORDINATOR_NOT_AVAILABLE", readInTheSameIteration.toString());
         assertEquals("COORDINATOR_NOT_AVAILABLE", parked.toString());
         settle();
         assertEquals("1", get("a").toString());
@@ -338,7 +338,7 @@ final class CoordinatorRuntimeTest {
         add("a");
         shard.run();
         commitAll();
-        Reply broken = ask(Access.WRITE, (machine, to, now, out) -> {
+        Reply broken = submit(CoordinatorAccess.WRITE, (machine, to, now, out) -> {
             machine.add("a", 1, to, out);
             throw new IllegalStateException("a bug, on purpose");
         });
@@ -349,7 +349,7 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void nothingIsDecidedThatCannotBeCommitted() {
+    void writesAreRejectedWhileTooFewReplicasAreInSync() {
         lead();
         partition.enoughInSync = false;
         assertEquals("COORDINATOR_NOT_AVAILABLE", add("a").toString());
@@ -362,9 +362,9 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void deadlinesComeAndAreHeldBackWhileNothingCanBeCommitted() {
+    void timersAreDeferredWhileNothingCanBeCommitted() {
         lead();
-        ask(Access.READ, (machine, to, now, out) -> machine.setDeadline(50_000, to, out));
+        submit(CoordinatorAccess.READ, (machine, to, now, out) -> machine.setDeadline(50_000, to, out));
         shard.advanceMs(49_999);
         commitAll();
         assertEquals("0", get("timer").toString());
@@ -380,56 +380,56 @@ final class CoordinatorRuntimeTest {
     @Test
     void anEarlierDeadlineReplacesALaterOne() {
         lead();
-        ask(Access.READ, (machine, to, now, out) -> machine.setDeadline(50_000, to, out));
-        ask(Access.READ, (machine, to, now, out) -> machine.setDeadline(10_000, to, out));
+        submit(CoordinatorAccess.READ, (machine, to, now, out) -> machine.setDeadline(50_000, to, out));
+        submit(CoordinatorAccess.READ, (machine, to, now, out) -> machine.setDeadline(10_000, to, out));
         shard.advanceMs(10_000);
         commitAll();
         assertEquals("1", get("timer").toString());
     }
 
     @Test
-    void anAnswerMaySetOffTheNextRequest() {
+    void aResponseMayTriggerTheNextRequest() {
         lead();
-        List<String> told = new ArrayList<>();
-        coordinators.ask(
+        List<String> results = new ArrayList<>();
+        coordinators.submit(
                 partition.key(),
-                Access.WRITE,
+                CoordinatorAccess.WRITE,
                 (machine, to, now, out) -> machine.add("a", 1, to, out),
                 new ReplyTo<Long>() {
                     @Override
-                    public void send(Long answer) {
-                        told.add("first " + answer);
+                    public void send(Long response) {
+                        results.add("first " + response);
                         Reply next = get("a");
-                        told.add("next " + next);
+                        results.add("next " + next);
                         add("a");
                     }
 
                     @Override
-                    public void fail(io.odradek.wire.api.ErrorCode why) {
-                        told.add(why.name());
+                    public void fail(io.odradek.wire.api.ErrorCode error) {
+                        results.add(error.name());
                     }
                 });
         shard.run();
         commitAll();
         shard.run();
         commitAll();
-        assertEquals(List.of("first 1", "next 1"), told);
+        assertEquals(List.of("first 1", "next 1"), results);
         assertEquals("2", get("a").toString());
     }
 
     @Test
-    void aRecordThatCannotBeReadKeepsTheCoordinatorOut() throws LogException {
+    void anUnreadableRecordMakesTheCoordinatorUnavailable() throws LogException {
         append(new BatchBuilder().add(1, key("a"), value(1)));
         append(new BatchBuilder().add(1, key("a"), ByteBuffer.wrap(new byte[] {0, 3, 1})));
         lead();
         assertEquals("COORDINATOR_NOT_AVAILABLE", get("a").toString());
         assertEquals("COORDINATOR_NOT_AVAILABLE", add("a").toString());
-        coordinators.ends(partition);
+        coordinators.onResign(partition);
         assertEquals("NOT_COORDINATOR", get("a").toString());
     }
 
     @Test
-    void aLogThatCouldNotBeReadIsTriedAgain() throws LogException {
+    void aFailedLoadIsRetried() throws LogException {
         append(new BatchBuilder().add(1, key("a"), value(3)));
         partition.readsFailing = 2;
         lead();
@@ -444,14 +444,14 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void aRecordThatMakesNoSenseKeepsTheCoordinatorOut() throws LogException {
+    void aRecordThatFailsToReplayMakesTheCoordinatorUnavailable() throws LogException {
         append(new BatchBuilder().add(1, key("a"), value(-1)));
         lead();
         assertEquals("COORDINATOR_NOT_AVAILABLE", get("a").toString());
     }
 
     @Test
-    void recordsOfUnknownTypesAreLeftAlone() throws LogException {
+    void recordsOfUnknownTypesAreSkipped() throws LogException {
         append(new BatchBuilder().add(1, ByteBuffer.wrap(new byte[] {3, 3, 9}), value(1)));
         append(new BatchBuilder().add(1, key("a"), value(4)));
         lead();
@@ -460,7 +460,7 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void transactionsCountFromTheirCommitOn() throws LogException {
+    void onlyCommittedTransactionsAreLoaded() throws LogException {
         append(transactional(11, "a", 3));
         append(transactional(12, "b", 4));
         append(transactional(13, "c", 5));
@@ -475,22 +475,22 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void whatIsDecidedWithinATransactionCountsWhenThatIsCommitted() throws LogException {
+    void transactionalRecordsTakeEffectAtTheCommit() throws LogException {
         lead();
         add("a");
         TransactionalWriter writer = new TransactionalWriter(null, 11, (short) 3);
-        assertEquals("7", setWithin(writer, "a", 7).toString());
-        assertEquals("8", setWithin(writer, "b", 8).toString());
+        assertEquals("7", setTransactionally(writer, "a", 7).toString());
+        assertEquals("8", setTransactionally(writer, "b", 8).toString());
         assertEquals("1", get("a").toString());
         assertEquals(List.of(1, 1, 1), partition.batches, "records of transactions have batches of their own");
         add("b");
         partition.mark(coordinators, writer, true);
         commitAll();
         assertEquals("7", get("a").toString());
-        setWithin(writer, "a", 9);
+        setTransactionally(writer, "a", 9);
         partition.mark(coordinators, writer, false);
 
-        coordinators.ends(partition);
+        coordinators.onResign(partition);
         partition.newEpoch();
         lead();
         commitAll();
@@ -499,18 +499,18 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void whoMayNotWriteInItsTransactionIsToldWhy() throws LogException {
+    void anUnverifiedProducerGetsTheVerificationError() throws LogException {
         lead();
         partition.mayEnter = ErrorCode.TRANSACTION_ABORTABLE;
-        Reply refused = setWithin(new TransactionalWriter(null, 11, (short) 0), "a", 7);
+        Reply refused = setTransactionally(new TransactionalWriter(null, 11, (short) 0), "a", 7);
         assertEquals("TRANSACTION_ABORTABLE", refused.toString());
         assertEquals(0, partition.logEndOffset());
     }
 
-    private Reply setWithin(TransactionalWriter writer, String name, long value) {
+    private Reply setTransactionally(TransactionalWriter writer, String name, long value) {
         Reply reply = new Reply();
-        Step<Counters, Long> step = (machine, to, now, out) -> machine.set(name, value, to, out);
-        coordinators.askWithin(writer, partition.key(), step, reply);
+        CoordinatorStep<Counters, Long> step = (machine, to, now, out) -> machine.set(name, value, to, out);
+        coordinators.submitTransactional(writer, partition.key(), step, reply);
         commitAll();
         return reply;
     }
@@ -542,23 +542,23 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
-    void metadataReachesEveryoneWhoServes() {
+    void metadataReachesActiveCoordinators() {
         lead();
         coordinators.metadata(ClusterImage.EMPTY, ImageDelta.between(ClusterImage.EMPTY, ClusterImage.EMPTY));
         assertEquals(1, machines.getLast().metadataTimes);
     }
 
     @Test
-    void allAreAskedAndOneThatLoadsIsTold() {
+    void submitToAllSkipsUnloadedCoordinators() {
         lead();
-        List<Coordinators.Gathered<Long>> told = new ArrayList<>();
-        Step<Counters, Long> step = (machine, to, now, out) -> machine.get("a", to, out);
-        coordinators.askAll(Access.READ, step, told::add);
-        assertEquals("[0]", told.getFirst().answers().toString());
-        coordinators.ends(partition);
-        coordinators.askAll(Access.READ, step, told::add);
-        assertEquals("[]", told.get(1).answers().toString());
-        assertEquals("NONE", told.get(1).error().name());
+        List<Coordinators.CombinedResult<Long>> results = new ArrayList<>();
+        CoordinatorStep<Counters, Long> step = (machine, to, now, out) -> machine.get("a", to, out);
+        coordinators.submitToAll(CoordinatorAccess.READ, step, results::add);
+        assertEquals("[0]", results.getFirst().responses().toString());
+        coordinators.onResign(partition);
+        coordinators.submitToAll(CoordinatorAccess.READ, step, results::add);
+        assertEquals("[]", results.get(1).responses().toString());
+        assertEquals("NONE", results.get(1).error().name());
     }
 
     @Test

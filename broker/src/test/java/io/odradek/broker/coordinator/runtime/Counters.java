@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** Named numbers that go up. They borrow the records of committed offsets. */
-final class Counters implements ReplicatedState {
+final class Counters implements CoordinatorStateMachine {
     private final Map<String, Long> values = new HashMap<>();
     private final Map<Long, List<CoordinatorRecord>> held = new HashMap<>();
     private final List<ReplyTo<Long>> parked = new ArrayList<>();
@@ -20,7 +20,7 @@ final class Counters implements ReplicatedState {
     int loadedTimes;
     int metadataTimes;
     int replayed;
-    boolean restates;
+    boolean snapshotDue;
 
     static CoordinatorRecord record(String name, long value) {
         return CoordinatorRecord.of(
@@ -41,12 +41,12 @@ final class Counters implements ReplicatedState {
     }
 
     @Override
-    public void hold(long producerId, CoordinatorRecord record) {
+    public void replayTransactional(long producerId, CoordinatorRecord record) {
         held.computeIfAbsent(producerId, _ -> new ArrayList<>()).add(record);
     }
 
     @Override
-    public void ended(long producerId, boolean commit) {
+    public void onTransactionEnd(long producerId, boolean commit) {
         List<CoordinatorRecord> ended = held.remove(producerId);
         if (ended != null && commit) {
             ended.forEach(this::replay);
@@ -54,12 +54,12 @@ final class Counters implements ReplicatedState {
     }
 
     @Override
-    public void loaded(ClusterImage image, Now now, Effects out) {
+    public void loaded(ClusterImage image, StepTime now, CoordinatorEffects out) {
         loadedTimes++;
     }
 
     @Override
-    public void onMetadata(ClusterImage image, ImageDelta delta, Now now, Effects out) {
+    public void onMetadata(ClusterImage image, ImageDelta delta, StepTime now, CoordinatorEffects out) {
         metadataTimes++;
     }
 
@@ -70,7 +70,7 @@ final class Counters implements ReplicatedState {
 
     /** Adds one to {@code timer} and is content. */
     @Override
-    public void onTime(Now now, Effects out) {
+    public void onTime(StepTime now, CoordinatorEffects out) {
         if (deadline.isPresent() && now.monotonicMs() >= deadline.getAsLong()) {
             deadline = OptionalLong.empty();
             grow("timer", 1, out);
@@ -78,17 +78,17 @@ final class Counters implements ReplicatedState {
     }
 
     @Override
-    public boolean wantsToRestate() {
-        return restates;
+    public boolean needsSnapshot() {
+        return snapshotDue;
     }
 
     @Override
-    public void restate(Now now, Effects out) {
-        restates = false;
+    public void writeSnapshot(StepTime now, CoordinatorEffects out) {
+        snapshotDue = false;
         values.forEach((name, value) -> out.append(record(name, value)));
     }
 
-    private long grow(String name, int records, Effects out) {
+    private long grow(String name, int records, CoordinatorEffects out) {
         long value = 0;
         for (int i = 0; i < records; i++) {
             value = values.merge(name, 1L, Long::sum);
@@ -97,7 +97,7 @@ final class Counters implements ReplicatedState {
         return value;
     }
 
-    void add(String name, int records, ReplyTo<Long> to, Effects out) {
+    void add(String name, int records, ReplyTo<Long> to, CoordinatorEffects out) {
         long value = grow(name, records, out);
         out.reply(to, value);
         parked.forEach(p -> out.reply(p, value));
@@ -105,12 +105,12 @@ final class Counters implements ReplicatedState {
     }
 
     /** Sets a value, within a transaction. */
-    void set(String name, long value, ReplyTo<Long> to, Effects out) {
+    void set(String name, long value, ReplyTo<Long> to, CoordinatorEffects out) {
         out.append(record(name, value));
         out.reply(to, value);
     }
 
-    void get(String name, ReplyTo<Long> to, Effects out) {
+    void get(String name, ReplyTo<Long> to, CoordinatorEffects out) {
         out.reply(to, values.getOrDefault(name, 0L));
     }
 
@@ -119,7 +119,7 @@ final class Counters implements ReplicatedState {
         parked.add(to);
     }
 
-    void setDeadline(long ms, ReplyTo<Long> to, Effects out) {
+    void setDeadline(long ms, ReplyTo<Long> to, CoordinatorEffects out) {
         deadline = OptionalLong.of(ms);
         out.reply(to, ms);
     }

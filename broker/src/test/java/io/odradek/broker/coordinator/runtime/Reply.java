@@ -7,13 +7,13 @@ final class Reply implements ReplyTo<Long> {
     private String outcome = "";
 
     @Override
-    public void send(Long answer) {
-        set(answer.toString());
+    public void send(Long response) {
+        set(response.toString());
     }
 
     @Override
-    public void fail(ErrorCode why) {
-        set(why.name());
+    public void fail(ErrorCode error) {
+        set(error.name());
     }
 
     private void set(String what) {

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.runtime;
 
-import io.odradek.broker.replica.partition.LedPartition;
+import io.odradek.broker.replica.partition.LeaderPartition;
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.RejectReason;
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A real log on a disk in memory, whose replication happens when the test says so. */
-final class ScriptedPartition implements LedPartition {
+final class ScriptedPartition implements LeaderPartition {
     private static final PartitionKey KEY = new PartitionKey(new UUID(1, 2), 7);
 
     final PartitionLog log;
@@ -83,7 +83,7 @@ final class ScriptedPartition implements LedPartition {
     }
 
     @Override
-    public boolean enoughInSync() {
+    public boolean hasMinIsr() {
         return enoughInSync;
     }
 
@@ -97,7 +97,7 @@ final class ScriptedPartition implements LedPartition {
     }
 
     @Override
-    public void dropBefore(long offset) {
+    public void deleteBefore(long offset) {
         try {
             log.advanceLogStart(offset, 0).run();
         } catch (IOException e) {
@@ -106,7 +106,7 @@ final class ScriptedPartition implements LedPartition {
     }
 
     @Override
-    public void enter(TransactionalWriter writer, Consumer<ErrorCode> then) {
+    public void verifyTransaction(TransactionalWriter writer, Consumer<ErrorCode> then) {
         then.accept(mayEnter);
     }
 
@@ -117,9 +117,9 @@ final class ScriptedPartition implements LedPartition {
 
     /** Ends a producer's transaction, as its coordinator has a leader do. */
     void mark(ShardCoordinators<?> coordinators, TransactionalWriter writer, boolean commit) throws LogException {
-        coordinators.marking(this);
+        coordinators.beforeMarker(this);
         log.appendMarker(writer.producerId(), writer.producerEpoch(), new TransactionMarker(commit, 1), epoch, 0);
-        coordinators.marked(this, writer.producerId(), commit);
+        coordinators.afterMarker(this, writer.producerId(), commit);
     }
 
     @Override

@@ -18,29 +18,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TransactionCoordinatorTest {
     private static final String ID = "copier";
 
-    private final LoneCoordinator coordinator = new LoneCoordinator();
+    private final TestTransactionCoordinator coordinator = new TestTransactionCoordinator();
 
-    private Producer begin() {
-        var taken = coordinator.take(ID, Producer.NONE);
+    private ProducerIdAndEpoch begin() {
+        var taken = coordinator.initProducerId(ID, ProducerIdAndEpoch.NONE);
         assertEquals(ErrorCode.NONE, taken.error());
         return taken.producer();
     }
 
-    private Producer write(Producer by, int version) {
+    private ProducerIdAndEpoch write(ProducerIdAndEpoch by, int version) {
         assertEquals(ErrorCode.NONE, coordinator.add(ID, by, version, "t", 1, 2));
         return by;
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void whatIsCommittedIsMarkedInEveryPartition(int version) {
-        Producer first = write(begin(), version);
+    void aCommitWritesAMarkerToEveryPartition(int version) {
+        ProducerIdAndEpoch first = write(begin(), version);
         assertEquals(ErrorCode.NONE, coordinator.add(ID, first, version, "u", 0));
         var ended = coordinator.end(ID, first, true, version);
         assertEquals(ErrorCode.NONE, ended.error());
         assertEquals(version == 2 ? first.next() : first, ended.producer());
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.add(ID, ended.producer(), version, "t", 1));
-        MarkerOrder order = coordinator.mark();
+        PendingMarkers order = coordinator.writeMarkers();
         assertTrue(order.commit());
         assertEquals(ended.producer(), order.producer());
         assertEquals(
@@ -51,21 +51,21 @@ final class TransactionCoordinatorTest {
 
     /** As @platformatic/kafka does. Leaders must not take a marker without a new epoch for an old one. */
     @Test
-    void partitionsMayBeNamedByTheNewerProtocolAndTheEndAskedForByTheOlder() {
-        Producer first = write(begin(), 2);
+    void partitionsMayBeAddedWithVersion2AndTheTransactionEndedWithVersion1() {
+        ProducerIdAndEpoch first = write(begin(), 2);
         assertEquals(first, coordinator.end(ID, first, true, 1).producer());
-        MarkerOrder order = coordinator.mark();
+        PendingMarkers order = coordinator.writeMarkers();
         assertEquals(first, order.producer());
         assertEquals(1, order.version());
         write(first, 2);
         coordinator.end(ID, first, true, 2);
-        assertEquals(2, coordinator.mark().version());
+        assertEquals(2, coordinator.writeMarkers().version());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void aRepeatedEndIsAnsweredAlikeAndDoesNothing(int version) {
-        Producer first = write(begin(), version);
+    void aRetriedEndTxnGetsTheSameResponseAndDoesNothing(int version) {
+        ProducerIdAndEpoch first = write(begin(), version);
         var ended = coordinator.end(ID, first, true, version);
         assertEquals(
                 ErrorCode.CONCURRENT_TRANSACTIONS,
@@ -73,19 +73,19 @@ final class TransactionCoordinatorTest {
         assertEquals(
                 ErrorCode.INVALID_TXN_STATE,
                 coordinator.end(ID, first, false, version).error());
-        coordinator.mark();
+        coordinator.writeMarkers();
         assertEquals(ended, coordinator.end(ID, first, true, version));
         assertEquals(
                 ErrorCode.INVALID_TXN_STATE,
                 coordinator.end(ID, first, false, version).error());
-        assertTrue(coordinator.orders.isEmpty());
+        assertTrue(coordinator.pendingMarkers.isEmpty());
     }
 
     @Test
-    void aLateEndOfTheTransactionBeforeTouchesNotThisOne() {
-        Producer first = write(begin(), 2);
-        Producer second = coordinator.end(ID, first, true, 2).producer();
-        coordinator.mark();
+    void aLateEndTxnOfThePreviousTransactionDoesNotAffectThisOne() {
+        ProducerIdAndEpoch first = write(begin(), 2);
+        ProducerIdAndEpoch second = coordinator.end(ID, first, true, 2).producer();
+        coordinator.writeMarkers();
         write(second, 2);
         assertEquals(
                 ErrorCode.PRODUCER_FENCED, coordinator.end(ID, first, false, 2).error());
@@ -93,84 +93,84 @@ final class TransactionCoordinatorTest {
     }
 
     @Test
-    void whoTakesTheIdShutsOutWhoHadItAndAbortsWhatItWrote() {
-        Producer old = write(begin(), 1);
+    void aNewProducerFencesThePreviousOneAndAbortsItsTransaction() {
+        ProducerIdAndEpoch old = write(begin(), 1);
         assertEquals(
                 ErrorCode.CONCURRENT_TRANSACTIONS,
-                coordinator.take(ID, Producer.NONE).error());
+                coordinator.initProducerId(ID, ProducerIdAndEpoch.NONE).error());
         assertEquals(
                 ErrorCode.PRODUCER_FENCED, coordinator.end(ID, old, true, 1).error());
-        MarkerOrder order = coordinator.mark();
+        PendingMarkers order = coordinator.writeMarkers();
         assertTrue(!order.commit() && order.producer().epoch() > old.epoch(), order::toString);
-        Producer fresh = begin();
+        ProducerIdAndEpoch fresh = begin();
         assertTrue(fresh.epoch() > order.producer().epoch());
         assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.add(ID, old, 1, "t", 1));
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.take(ID, old).error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, old).error());
     }
 
     @Test
-    void whoGoesOnAfterAnErrorMayAskTwice() {
-        Producer first = begin();
-        Producer second = coordinator.take(ID, first).producer();
+    void reinitializationAfterAnErrorMayBeRetried() {
+        ProducerIdAndEpoch first = begin();
+        ProducerIdAndEpoch second = coordinator.initProducerId(ID, first).producer();
         assertEquals(first.next(), second);
-        assertEquals(second, coordinator.take(ID, first).producer());
+        assertEquals(second, coordinator.initProducerId(ID, first).producer());
         write(second, 1);
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.take(ID, first).error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
     }
 
     @Test
-    void aTransactionWhoseTimeIsUpIsAborted() {
-        Producer slow = coordinator.take(ID, 5000, Producer.NONE).producer();
+    void aTransactionThatTimesOutIsAborted() {
+        ProducerIdAndEpoch slow = coordinator.initProducerId(ID, 5000, ProducerIdAndEpoch.NONE).producer();
         write(slow, 2);
-        coordinator.pass(4999);
-        assertTrue(coordinator.orders.isEmpty());
+        coordinator.advanceMs(4999);
+        assertTrue(coordinator.pendingMarkers.isEmpty());
         coordinator.failOver();
-        coordinator.pass(2);
+        coordinator.advanceMs(2);
         assertEquals(
                 ErrorCode.INVALID_TXN_STATE, coordinator.end(ID, slow, true, 2).error());
-        assertTrue(!coordinator.mark().commit());
+        assertTrue(!coordinator.writeMarkers().commit());
         assertEquals(slow.next(), coordinator.end(ID, slow, false, 2).producer(), "it may abort, and go on");
     }
 
     @Test
-    void whatWasDecidedIsCarriedOutByTheNextCoordinator() {
-        Producer first = write(begin(), 2);
-        Producer second = coordinator.end(ID, first, true, 2).producer();
-        coordinator.marked(coordinator.orders.element(), "t", 1);
+    void theNextCoordinatorCompletesAPreparedTransaction() {
+        ProducerIdAndEpoch first = write(begin(), 2);
+        ProducerIdAndEpoch second = coordinator.end(ID, first, true, 2).producer();
+        coordinator.marked(coordinator.pendingMarkers.element(), "t", 1);
         coordinator.failOver();
         assertEquals(
                 ErrorCode.CONCURRENT_TRANSACTIONS,
                 coordinator.end(ID, first, true, 2).error());
-        assertTrue(coordinator.mark().commit());
+        assertTrue(coordinator.writeMarkers().commit());
         assertEquals(second, coordinator.end(ID, first, true, 2).producer());
         write(second, 2);
     }
 
     @Test
-    void whoeverComesWhileATransactionEndsWaitsForTheEndButNotForEver() {
-        LoneCoordinator patient = new LoneCoordinator(500);
-        Producer first = patient.take(ID, Producer.NONE).producer();
-        patient.add(ID, first, 2, "t", 1);
-        Producer second = patient.end(ID, first, true, 2).producer();
-        var soon = patient.ask(ID, second, 2, "t", 2);
-        var late = patient.ask(ID, second, 2, "t", 2);
-        assertNull(soon.answer);
-        patient.mark();
+    void requestsWaitForACompletingTransactionUpToATimeout() {
+        TestTransactionCoordinator waiting = new TestTransactionCoordinator(500);
+        ProducerIdAndEpoch first = waiting.initProducerId(ID, ProducerIdAndEpoch.NONE).producer();
+        waiting.add(ID, first, 2, "t", 1);
+        ProducerIdAndEpoch second = waiting.end(ID, first, true, 2).producer();
+        var soon = waiting.submitAdd(ID, second, 2, "t", 2);
+        var late = waiting.submitAdd(ID, second, 2, "t", 2);
+        assertNull(soon.response);
+        waiting.writeMarkers();
         assertEquals(ErrorCode.NONE, soon.get().error());
         assertEquals(ErrorCode.NONE, late.get().error());
 
-        Producer third = patient.end(ID, second, true, 2).producer();
-        var never = patient.ask(ID, third, 2, "t", 3);
-        patient.pass(499);
-        assertNull(never.answer);
-        patient.pass(1);
+        ProducerIdAndEpoch third = waiting.end(ID, second, true, 2).producer();
+        var never = waiting.submitAdd(ID, third, 2, "t", 3);
+        waiting.advanceMs(499);
+        assertNull(never.response);
+        waiting.advanceMs(1);
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, never.get().error());
     }
 
     @Test
     void theLastEpochOfAnIdIsFollowedByAnotherId() {
-        Producer by = begin();
-        Producer last = by;
+        ProducerIdAndEpoch by = begin();
+        ProducerIdAndEpoch last = by;
         for (int i = 0; i < 40_000 && by.id() == last.id(); i++) {
             last = by;
             write(by, 2);
@@ -178,11 +178,11 @@ final class TransactionCoordinatorTest {
             // Who has just been told who it is must not be sent away for good.
             assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.add(ID, by, 2, "t", 1));
             assertEquals(
-                    ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.take(ID, by).error());
+                    ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.initProducerId(ID, by).error());
             assertEquals(
                     ErrorCode.CONCURRENT_TRANSACTIONS,
                     coordinator.end(ID, by, false, 2).error());
-            assertEquals(last.next(), coordinator.mark().producer());
+            assertEquals(last.next(), coordinator.writeMarkers().producer());
         }
         assertNotEquals(last.id(), by.id());
         assertEquals(0, by.epoch());
@@ -195,24 +195,24 @@ final class TransactionCoordinatorTest {
 
     @Test
     void abortingNothingGivesANewEpochAtOnce() {
-        Producer first = begin();
+        ProducerIdAndEpoch first = begin();
         assertEquals(
                 ErrorCode.INVALID_TXN_STATE, coordinator.end(ID, first, true, 2).error());
-        Producer second = coordinator.end(ID, first, false, 2).producer();
+        ProducerIdAndEpoch second = coordinator.end(ID, first, false, 2).producer();
         assertEquals(first.next(), second);
-        assertTrue(coordinator.orders.isEmpty());
+        assertTrue(coordinator.pendingMarkers.isEmpty());
         write(second, 2);
     }
 
     @Test
-    void idsThatNobodyUsesAreForgotten() {
-        Producer first = begin();
-        coordinator.pass(LoneCoordinator.ID_EXPIRATION_MS - 1);
+    void unusedTransactionalIdsExpire() {
+        ProducerIdAndEpoch first = begin();
+        coordinator.advanceMs(TestTransactionCoordinator.ID_EXPIRATION_MS - 1);
         assertEquals(ErrorCode.NONE, coordinator.add(ID, first, 1, "t", 1));
         coordinator.end(ID, first, true, 1);
-        coordinator.mark();
+        coordinator.writeMarkers();
         coordinator.failOver();
-        coordinator.pass(LoneCoordinator.ID_EXPIRATION_MS);
+        coordinator.advanceMs(TestTransactionCoordinator.ID_EXPIRATION_MS);
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING, coordinator.add(ID, first, 1, "t", 1));
         coordinator.failOver();
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING, coordinator.add(ID, first, 1, "t", 1));
@@ -221,22 +221,22 @@ final class TransactionCoordinatorTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aProducerThatReinitializesDuringItsTransactionIsNotFenced(int version) {
-        Producer first = write(begin(), version);
+        ProducerIdAndEpoch first = write(begin(), version);
         assertEquals(
-                ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.take(ID, first).error());
-        assertTrue(!coordinator.mark().commit());
-        assertEquals(first.next(), coordinator.take(ID, first).producer());
+                ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.initProducerId(ID, first).error());
+        assertTrue(!coordinator.writeMarkers().commit());
+        assertEquals(first.next(), coordinator.initProducerId(ID, first).producer());
         write(first.next(), version);
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.take(ID, first).error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
     }
 
     @Test
     void aProducerThatMissedTheResponseToEndTxnCanReinitializeUntilItIsReplaced() {
-        Producer first = write(begin(), 2);
+        ProducerIdAndEpoch first = write(begin(), 2);
         coordinator.end(ID, first, true, 2);
-        coordinator.mark();
-        assertEquals(first.next(), coordinator.take(ID, first).producer());
+        coordinator.writeMarkers();
+        assertEquals(first.next(), coordinator.initProducerId(ID, first).producer());
         begin();
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.take(ID, first).error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
     }
 }

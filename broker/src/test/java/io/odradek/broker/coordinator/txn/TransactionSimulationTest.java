@@ -24,7 +24,7 @@ final class TransactionSimulationTest {
     private static final String ID = "id";
     private static final int PARTITIONS = 3;
 
-    private enum Told {
+    private enum Reported {
         NOTHING,
         COMMITTED,
         ABORTED
@@ -33,7 +33,7 @@ final class TransactionSimulationTest {
     /** One transaction as its producer sees it. */
     private static final class Attempt {
         final Set<Integer> written = new TreeSet<>();
-        Told told = Told.NOTHING;
+        Reported reported = Reported.NOTHING;
         boolean commit;
     }
 
@@ -46,18 +46,18 @@ final class TransactionSimulationTest {
         private final Map<Long, Short> epochs = new HashMap<>();
         private final Map<Long, Open> open = new HashMap<>();
 
-        boolean isOpenTo(Producer by) {
+        boolean isOpenTo(ProducerIdAndEpoch by) {
             return open.containsKey(by.id());
         }
 
-        private short epoch(Producer by) {
+        private short epoch(ProducerIdAndEpoch by) {
             return epochs.getOrDefault(by.id(), (short) -1);
         }
 
         /**
          * @param startedMs as the coordinator said, if it was asked
          */
-        boolean write(Producer by, Attempt attempt, long startedMs) {
+        boolean write(ProducerIdAndEpoch by, Attempt attempt, long startedMs) {
             if (by.epoch() < epoch(by)) {
                 return false;
             }
@@ -68,8 +68,8 @@ final class TransactionSimulationTest {
             return true;
         }
 
-        void mark(MarkerOrder order) {
-            Producer by = order.producer();
+        void mark(PendingMarkers order) {
+            ProducerIdAndEpoch by = order.producer();
             Open ended = open.get(by.id());
             boolean late = ended != null
                     && (order.version() >= 2 ? by.epoch() <= epoch(by) : order.startedMs() < ended.startedMs);
@@ -87,7 +87,7 @@ final class TransactionSimulationTest {
     /** A process with the transactional id. */
     private final class Writer {
         private final int version;
-        private Producer self = Producer.NONE;
+        private ProducerIdAndEpoch self = ProducerIdAndEpoch.NONE;
         private @Nullable Attempt attempt;
         private boolean ending;
         private boolean dead;
@@ -98,7 +98,7 @@ final class TransactionSimulationTest {
 
         void step() {
             if (self.id() < 0) {
-                var taken = coordinator.take(ID, Producer.NONE);
+                var taken = coordinator.initProducerId(ID, ProducerIdAndEpoch.NONE);
                 if (taken.error() == ErrorCode.NONE && !lost()) {
                     self = taken.producer();
                 }
@@ -152,7 +152,7 @@ final class TransactionSimulationTest {
                 dead = true;
                 return;
             }
-            mine.told = mine.commit ? Told.COMMITTED : Told.ABORTED;
+            mine.reported = mine.commit ? Reported.COMMITTED : Reported.ABORTED;
             self = ended.producer();
             attempt = null;
             ending = false;
@@ -161,7 +161,7 @@ final class TransactionSimulationTest {
 
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<Partition> partitions = new ArrayList<>();
-    private LoneCoordinator coordinator = new LoneCoordinator();
+    private TestTransactionCoordinator coordinator = new TestTransactionCoordinator();
     private SplittableRandom random = new SplittableRandom(0);
 
     private boolean lost() {
@@ -169,7 +169,7 @@ final class TransactionSimulationTest {
     }
 
     /** One partition of an order gets its marker; its answer may get lost. */
-    private void mark(MarkerOrder order, boolean reliably) {
+    private void mark(PendingMarkers order, boolean reliably) {
         order.partitions()
                 .forEach((topic, ids) -> ids.forEach(id -> {
                     if (reliably || random.nextBoolean()) {
@@ -183,14 +183,14 @@ final class TransactionSimulationTest {
 
     private void run(long seed) {
         random = new SplittableRandom(seed);
-        coordinator = new LoneCoordinator();
+        coordinator = new TestTransactionCoordinator();
         attempts.clear();
         partitions.clear();
         for (int i = 0; i < PARTITIONS; i++) {
             partitions.add(new Partition());
         }
         List<Writer> writers = new ArrayList<>();
-        List<MarkerOrder> sent = new ArrayList<>();
+        List<PendingMarkers> sent = new ArrayList<>();
         for (int step = 0; step < 400; step++) {
             if (writers.isEmpty() || random.nextInt(60) == 0) {
                 writers.add(new Writer(1 + random.nextInt(2)));
@@ -199,9 +199,9 @@ final class TransactionSimulationTest {
             if (kind == 0) {
                 coordinator.failOver();
             } else if (kind == 1) {
-                coordinator.pass(random.nextInt(70_000));
+                coordinator.advanceMs(random.nextInt(70_000));
             } else if (kind < 8) {
-                sent.addAll(coordinator.orders);
+                sent.addAll(coordinator.pendingMarkers);
                 if (!sent.isEmpty()) {
                     mark(sent.get(random.nextInt(sent.size())), false);
                 }
@@ -217,10 +217,10 @@ final class TransactionSimulationTest {
     /** The faults stop, the producers are gone, and time passes. */
     private void settle() {
         for (int i = 0; i < 3; i++) {
-            coordinator.pass(900_000);
+            coordinator.advanceMs(900_000);
             coordinator.failOver();
-            while (!coordinator.orders.isEmpty()) {
-                mark(coordinator.orders.remove(), true);
+            while (!coordinator.pendingMarkers.isEmpty()) {
+                mark(coordinator.pendingMarkers.remove(), true);
             }
         }
         for (Partition partition : partitions) {
@@ -231,15 +231,15 @@ final class TransactionSimulationTest {
     private void check(Attempt attempt) {
         Set<Integer> committed = new TreeSet<>();
         for (int id : attempt.written) {
-            boolean there = partitions.get(id).committed.contains(attempt);
-            assertTrue(there != partitions.get(id).aborted.contains(attempt), "both committed and aborted");
-            if (there) {
+            boolean isCommitted = partitions.get(id).committed.contains(attempt);
+            assertTrue(isCommitted != partitions.get(id).aborted.contains(attempt), "both committed and aborted");
+            if (isCommitted) {
                 committed.add(id);
             }
         }
         assertTrue(committed.isEmpty() || committed.equals(attempt.written), "torn");
-        if (!attempt.written.isEmpty() && attempt.told != Told.NOTHING) {
-            assertEquals(attempt.told == Told.COMMITTED, !committed.isEmpty(), "not as told");
+        if (!attempt.written.isEmpty() && attempt.reported != Reported.NOTHING) {
+            assertEquals(attempt.reported == Reported.COMMITTED, !committed.isEmpty(), "not as told");
         }
         assertTrue(committed.isEmpty() || attempt.commit, "committed, though nobody asked for it");
     }
@@ -250,16 +250,16 @@ final class TransactionSimulationTest {
         Long one = Long.getLong("txn.seed");
         long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
         int runs = one == null ? Integer.getInteger("txn.runs", 500) : 1;
-        int told = 0;
+        int reported = 0;
         for (long seed = first; seed < first + runs; seed++) {
             try {
                 run(seed);
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("replay with ./test broker TransactionSimulationTest -Dtxn.seed=" + seed, e);
             }
-            told += (int)
-                    attempts.stream().filter(a -> a.told == Told.COMMITTED).count();
+            reported += (int)
+                    attempts.stream().filter(a -> a.reported == Reported.COMMITTED).count();
         }
-        assertTrue(one != null || told > runs, "hardly anything was committed: " + told);
+        assertTrue(one != null || reported > runs, "hardly anything was committed: " + reported);
     }
 }

@@ -33,7 +33,7 @@ final class ProducerLimitTest {
     }
 
     @Test
-    void onlyNewProducerIdsInCrowdedPartitionsAreRefused() throws LogException {
+    void onlyNewProducerIdsInCrowdedPartitionsAreRejected() throws LogException {
         PartitionLog log = log();
         var limit = new ProducerLimit(budget, log);
         for (int id = 0; id < 300 && limit.admits(batch(id, NOW_MS)); id++) {

@@ -22,21 +22,21 @@ class LeaderRulesTest {
     private final Set<Integer> fenced = new HashSet<>();
     private long now = 100 * SECOND;
     private int partitionEpoch;
-    private boolean cutOff;
+    private boolean leaseLost;
     private PartitionReplica leader = replica(Durability.SYNC);
 
     private PartitionReplica replica(Durability durability) {
         return new PartitionReplica(
-                new ReplicaRules(1, durability, 30 * SECOND, SECOND, false),
-                new Brokers() {
+                new ReplicationPolicy(1, durability, 30 * SECOND, SECOND, false),
+                new IsrEligibility() {
                     @Override
                     public boolean mayJoin(int id, long epoch) {
                         return !fenced.contains(id);
                     }
 
                     @Override
-                    public boolean countOnThisOne() {
-                        return !cutOff;
+                    public boolean hasLease() {
+                        return !leaseLost;
                     }
                 },
                 log,
@@ -60,7 +60,7 @@ class LeaderRulesTest {
     }
 
     /** A first fetch in this epoch, that compares the logs. */
-    private FetchVerdict fetch(int follower, long offset, long flushed) {
+    private FetchValidation fetch(int follower, long offset, long flushed) {
         int last = offset == 0 ? -1 : 5;
         return leader.followerFetch(follower, follower, 5, last, offset, flushed, now);
     }
@@ -76,11 +76,11 @@ class LeaderRulesTest {
     }
 
     private void accept(IsrProposal proposal) {
-        leader.altered(new IsrAnswer.Accepted(proposal, members(proposal), ++partitionEpoch), now);
+        leader.onAlterIsrResult(new AlterIsrResult.Accepted(proposal, members(proposal), ++partitionEpoch), now);
     }
 
     @Test
-    void theWatermarkWaitsForEveryInSyncDisk() {
+    void highWatermarkWaitsForEveryInSyncReplicasFsync() {
         lead(ALL, 1);
         append(10);
         fetch(2, 0, 0);
@@ -95,7 +95,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void withPageCacheDurabilityALogIsEnough() {
+    void pageCacheDurabilityDoesNotWaitForFsync() {
         leader = replica(Durability.PAGE_CACHE);
         lead(ALL, 1);
         append(10);
@@ -107,7 +107,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void theWatermarkStandsStillBelowMinInsyncReplicas() {
+    void highWatermarkDoesNotAdvanceBelowMinIsr() {
         lead(List.of(1, 2), 2);
         append(3);
         flush();
@@ -115,22 +115,22 @@ class LeaderRulesTest {
         progress(2, 3, 3);
         assertEquals(3, leader.highWatermark());
         lead(List.of(1), 2);
-        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, leader.appendGate(true));
-        assertEquals(ErrorCode.NONE, leader.appendGate(false));
+        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, leader.checkAppend(true));
+        assertEquals(ErrorCode.NONE, leader.checkAppend(false));
         append(2);
         flush();
         assertEquals(3, leader.highWatermark());
-        assertFalse(leader.enoughInSync());
+        assertFalse(leader.hasMinIsr());
     }
 
     @Test
-    void moreMinInsyncReplicasThanReplicasMeansAllOfThem() {
+    void minIsrIsCappedAtTheReplicaCount() {
         lead(ALL, 9);
-        assertEquals(ErrorCode.NONE, leader.appendGate(true));
+        assertEquals(ErrorCode.NONE, leader.checkAppend(true));
     }
 
     @Test
-    void aFollowerThatIsBehindForTooLongIsProposedToLeave() {
+    void followerThatLagsTooLongIsProposedForRemoval() {
         lead(ALL, 1);
         fetch(2, 0, 0);
         fetch(3, 0, 0);
@@ -150,7 +150,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void aFollowerWhoseDiskHangsLeavesToo() {
+    void followerWhoseFsyncHangsIsRemovedToo() {
         lead(ALL, 1);
         fetch(2, 0, 0);
         fetch(3, 0, 0);
@@ -165,7 +165,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void anIdleFollowerIsNotBehindWhenRecordsComeAtLast() {
+    void idleFollowerIsNotLaggingWhenRecordsResume() {
         lead(ALL, 1);
         fetch(2, 0, 0);
         fetch(3, 0, 0);
@@ -191,7 +191,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void aFollowerJoinsOnceItsDiskHasReachedTheWatermark() {
+    void followerJoinsOnceItHasFsyncedUpToTheHighWatermark() {
         lead(List.of(1, 2), 1);
         append(5);
         flush();
@@ -215,7 +215,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void theWatermarkWaitsForANewcomersDiskOnlyForAMoment() {
+    void highWatermarkWaitsOnlyBrieflyForAJoiningFollowersFsync() {
         lead(List.of(1, 2), 1);
         fetch(2, 0, 0);
         append(2);
@@ -233,7 +233,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void aFencedFollowerIsNotLetIn() {
+    void fencedFollowerCannotJoin() {
         lead(List.of(1, 2), 1);
         fenced.add(3);
         fetch(3, 0, 0);
@@ -244,11 +244,11 @@ class LeaderRulesTest {
     }
 
     @Test
-    void aRefusedProposalIsRepeatedAfterAPause() {
+    void rejectedProposalIsRetriedAfterABackoff() {
         lead(List.of(1, 2), 1);
         fetch(3, 0, 0);
         IsrProposal proposal = Objects.requireNonNull(leader.takeProposal());
-        leader.altered(new IsrAnswer.Refused(proposal), now);
+        leader.onAlterIsrResult(new AlterIsrResult.Rejected(proposal), now);
         assertNull(leader.takeProposal());
         leader.tick(now + SECOND / 10);
         assertNull(leader.takeProposal());
@@ -260,18 +260,18 @@ class LeaderRulesTest {
     }
 
     @Test
-    void aNewerImageSettlesAProposalThatWasSuperseded() {
+    void newerImageClearsASupersededProposal() {
         lead(List.of(1, 2), 1);
         fetch(3, 0, 0);
         IsrProposal proposal = Objects.requireNonNull(leader.takeProposal());
-        leader.altered(new IsrAnswer.Superseded(proposal), now);
+        leader.onAlterIsrResult(new AlterIsrResult.Superseded(proposal), now);
         assertNull(leader.takeProposal());
         lead(ALL, 1);
         assertEquals(ALL, leader.isr());
     }
 
     @Test
-    void aProcessThatWasReplacedIsNotBelieved() {
+    void progressOfAPreviousIncarnationIsIgnored() {
         lead(ALL, 1);
         append(5);
         flush();
@@ -286,32 +286,32 @@ class LeaderRulesTest {
     }
 
     @Test
-    void progressCountsOnlyAfterTheLogsWereCompared() {
+    void progressCountsOnlyAfterTheDivergenceCheck() {
         lead(ALL, 1);
         append(5);
         flush();
         assertFalse(progress(2, 5, 5));
         // Its last record is of an epoch this leader never had.
-        FetchVerdict verdict = leader.followerFetch(2, 2, 5, 4, 5, 5, now);
-        assertEquals(new FetchVerdict.Diverging(new EpochEnd(4, 0)), verdict);
+        FetchValidation verdict = leader.followerFetch(2, 2, 5, 4, 5, 5, now);
+        assertEquals(new FetchValidation.Diverging(new EpochEnd(4, 0)), verdict);
         assertFalse(progress(2, 5, 5));
     }
 
     @Test
-    void epochsDecideWhoIsSpokenTo() {
+    void requestLeaderEpochIsValidated() {
         lead(ALL, 1);
-        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, leader.leaderGate(4));
-        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, leader.leaderGate(6));
-        assertEquals(ErrorCode.NONE, leader.leaderGate(5));
-        assertEquals(ErrorCode.NONE, leader.leaderGate(-1));
+        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, leader.checkLeader(4));
+        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, leader.checkLeader(6));
+        assertEquals(ErrorCode.NONE, leader.checkLeader(5));
+        assertEquals(ErrorCode.NONE, leader.checkLeader(-1));
         leader.apply(PartitionImages.of(ALL, ALL, 2, 6, ++partitionEpoch), 1, now);
-        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, leader.leaderGate(-1));
-        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, leader.leaderGate(5));
-        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, leader.appendGate(false));
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, leader.checkLeader(-1));
+        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, leader.checkLeader(5));
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, leader.checkAppend(false));
     }
 
     @Test
-    void aNewLeaderKnowsWhatIsCommittedOnceItsFollowersReachItsBeginning() {
+    void newLeadersWatermarkIsCurrentOnceItsFollowersReachItsEpochStart() {
         append(3);
         flush();
         lead(ALL, 1);
@@ -323,7 +323,7 @@ class LeaderRulesTest {
     }
 
     @Test
-    void aFollowerCutsWhereItsEpochsPartFromTheLeaders() {
+    void followerTruncatesWhereItsEpochsDivergeFromTheLeaders() {
         PartitionReplica follower = replica(Durability.SYNC);
         log.append(1, 0);
         log.append(1, 1);
@@ -335,14 +335,14 @@ class LeaderRulesTest {
         assertEquals(2, follower.truncationTarget(new EpochEnd(2, 9)));
         assertEquals(3, follower.truncationTarget(new EpochEnd(3, 3)));
         assertEquals(0, follower.truncationTarget(new EpochEnd(0, 5)));
-        assertTrue(follower.leaderWatermark(6, 4));
+        assertTrue(follower.updateLeaderWatermark(6, 4));
         log.truncateTo(1);
-        assertEquals(3, follower.truncated(), "three committed records are lost");
+        assertEquals(3, follower.onTruncated(), "three committed records are lost");
         assertEquals(1, follower.highWatermark());
     }
 
     @Test
-    void aConsumerIsSentToTheFollowerThatHasMostOfWhatItWants() {
+    void preferredReadReplicaIsTheMostCaughtUpInSyncFollower() {
         append(10);
         flush();
         lead(List.of(1, 2), 1);
@@ -358,40 +358,40 @@ class LeaderRulesTest {
     }
 
     @Test
-    void aLeaderThatMayHaveBeenReplacedDeniesNoOffset() {
+    void leaderWithoutALeaseDoesNotReturnOffsetOutOfRange() {
         lead(ALL, 1);
-        var denied = new FetchVerdict.Refused(ErrorCode.OFFSET_OUT_OF_RANGE);
-        assertEquals(denied, leader.consumerFetch(-1, -1, log.logEndOffset() + 1, false));
-        cutOff = true;
+        var outOfRange = new FetchValidation.Rejected(ErrorCode.OFFSET_OUT_OF_RANGE);
+        assertEquals(outOfRange, leader.consumerFetch(-1, -1, log.logEndOffset() + 1, false));
+        leaseLost = true;
         assertEquals(
-                new FetchVerdict.Refused(ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                 leader.consumerFetch(-1, -1, log.logEndOffset() + 1, false));
-        assertEquals(denied, leader.consumerFetch(-1, -1, -1, false));
+        assertEquals(outOfRange, leader.consumerFetch(-1, -1, -1, false));
         assertEquals(
-                new FetchVerdict.Granted(log.logEndOffset(), log.logEndOffset()),
+                new FetchValidation.Granted(log.logEndOffset(), log.logEndOffset()),
                 leader.consumerFetch(-1, -1, log.logEndOffset(), false));
     }
 
     @Test
-    void aFollowerServesWhoeverAcceptsOneUpToItsWatermark() {
+    void followerServesConsumersUpToItsHighWatermark() {
         for (int i = 0; i < 5; i++) {
             log.append(5, i);
         }
         PartitionReplica follower = replica(Durability.SYNC);
         follower.apply(PartitionImages.of(ALL, ALL, 2, 6, 1), 1, now);
-        follower.leaderWatermark(6, 3);
-        assertEquals(new FetchVerdict.Granted(1, 3), follower.consumerFetch(6, -1, 1, true));
-        assertEquals(new FetchVerdict.Granted(4, 4), follower.consumerFetch(-1, -1, 4, true));
+        follower.updateLeaderWatermark(6, 3);
+        assertEquals(new FetchValidation.Granted(1, 3), follower.consumerFetch(6, -1, 1, true));
+        assertEquals(new FetchValidation.Granted(4, 4), follower.consumerFetch(-1, -1, 4, true));
         assertEquals(
-                new FetchVerdict.Refused(ErrorCode.NOT_LEADER_OR_FOLLOWER), follower.consumerFetch(6, -1, 1, false));
-        assertEquals(new FetchVerdict.Refused(ErrorCode.FENCED_LEADER_EPOCH), follower.consumerFetch(5, -1, 1, true));
+                new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER), follower.consumerFetch(6, -1, 1, false));
+        assertEquals(new FetchValidation.Rejected(ErrorCode.FENCED_LEADER_EPOCH), follower.consumerFetch(5, -1, 1, true));
         assertEquals(
-                new FetchVerdict.Refused(ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                 follower.consumerFetch(6, -1, 6, true),
                 "the leader may have it");
         follower.apply(PartitionImages.of(ALL, ALL, -1, 7, 2), 1, now);
         assertEquals(
-                new FetchVerdict.Refused(ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                 follower.consumerFetch(7, -1, 1, true),
                 "nobody leads: what is committed may change");
     }

@@ -41,7 +41,7 @@ class LogStoreTest {
 
     private final ManualShard control = new ManualShard();
     private final NioDisk disk = new NioDisk();
-    private final List<OpenedLog> opened = new ArrayList<>();
+    private final List<LogOpenResult> opened = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean stalled;
     private LogStore store;
@@ -53,15 +53,15 @@ class LogStoreTest {
 
     private LogStore restarted() throws IOException {
         List<LogDirectory> directories = List.of(LogDirectory.scan(disk, directory, ID));
-        DirectoryFailures failures =
-                new DirectoryFailures(directories, _ -> false, control, (_, then) -> then.run(), why -> {
-                    throw new AssertionError(why);
+        LogDirFailureHandler failures =
+                new LogDirFailureHandler(directories, _ -> false, control, (_, callback) -> callback.run(), reason -> {
+                    throw new AssertionError(reason);
                 });
         return new LogStore(
                 disk,
                 new LogDirectories(directories, failures),
-                new Homes(directories, false),
-                new DirectoryReports(new FakeTransport(), control, 1, () -> -1),
+                new LogDirAssignments(directories, false),
+                new LogDirAssignmentReporter(new FakeTransport(), control, 1, () -> -1),
                 control,
                 work -> {
                     if (stalled) {
@@ -72,8 +72,8 @@ class LogStoreTest {
                 });
     }
 
-    private void open(PartitionKey key, LogStore.Opening asked) {
-        store.open(key, TOPIC, LogConfig.DEFAULT, asked, opened::add);
+    private void open(PartitionKey key, LogStore.OpenRequest request) {
+        store.open(key, TOPIC, LogConfig.DEFAULT, request, opened::add);
         control.run();
     }
 
@@ -85,7 +85,7 @@ class LogStoreTest {
     void aThousandNewLogsLeaveThreadsForFlushes() {
         stalled = true;
         for (int i = 0; i < 1_000; i++) {
-            open(new PartitionKey(NEW.topicId(), i), new LogStore.Opening(PartitionImage.UNASSIGNED, true));
+            open(new PartitionKey(NEW.topicId(), i), new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         }
         assertEquals(4, waiting.size());
     }
@@ -93,9 +93,9 @@ class LogStoreTest {
     @Test
     void theJournalIsKeptForALogThatCannotBeOpened() throws Exception {
         var config = new JournalConfig(1 << 20, 1);
-        store.journals().begin(config);
-        open(OLD, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
-        PartitionLog written = ((OpenedLog.Ready) opened.getFirst()).log();
+        store.journals().activate(config);
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        PartitionLog written = ((LogOpenResult.Ready) opened.getFirst()).log();
         for (int i = 0; i < 3; i++) {
             written.appendAsLeader(new BatchBuilder().add(1, null, null).build(), 0, 0);
             FlushTask task = written.beginFlush();
@@ -119,13 +119,13 @@ class LogStoreTest {
         store = restarted();
         store.recovered().recoverAll();
         assertEquals(List.of(), store.recovered().takeUnclaimed());
-        store.journals().begin(config);
+        store.journals().activate(config);
         store.journals().close(true);
 
         Files.delete(obstacle);
         store = restarted();
         store.recovered().recoverAll();
-        store.journals().begin(config);
+        store.journals().activate(config);
         assertFalse(Files.exists(directory.resolve(Journal.NAME)));
         PartitionLog recovered = store.recovered().takeUnclaimed().getFirst();
         assertEquals(3, recovered.logEndOffset());
@@ -133,30 +133,30 @@ class LogStoreTest {
     }
 
     @Test
-    void whoLeavesBeforeItsLogWasOpenedHoldsUpNobody() {
-        LogStore.Opening old = new LogStore.Opening(PartitionImage.UNASSIGNED, true);
-        LogStore.Leaving leaving = store.leaving(OLD, TOPIC);
+    void partitionRemovedBeforeItsLogWasOpenedDoesNotBlockItsSuccessor() {
+        LogStore.OpenRequest old = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
+        LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
         open(OLD, old);
         assertEquals(List.of(), opened);
-        open(NEW, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         assertEquals(List.of(), opened);
-        store.abandon(leaving, old);
+        store.abandon(removal, old);
         control.run();
         assertEquals(1, opened.size());
-        assertInstanceOf(OpenedLog.Ready.class, opened.getFirst());
+        assertInstanceOf(LogOpenResult.Ready.class, opened.getFirst());
         assertTrue(Files.exists(log()));
     }
 
     @Test
-    void whatLiesThereOfOneThatWasAbandonedIsDeleted() throws Exception {
-        open(OLD, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
-        ((OpenedLog.Ready) opened.getFirst()).log().close(true);
+    void existingLogOfAnAbandonedOpenIsDeleted() throws Exception {
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        ((LogOpenResult.Ready) opened.getFirst()).log().close(true);
         store = restarted();
         store.recovered().recoverAll();
-        LogStore.Opening asked = new LogStore.Opening(PartitionImage.UNASSIGNED, true);
-        LogStore.Leaving leaving = store.leaving(OLD, TOPIC);
-        open(OLD, asked);
-        store.abandon(leaving, asked);
+        LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
+        LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
+        open(OLD, request);
+        store.abandon(removal, request);
         control.run();
         assertFalse(Files.exists(log()));
         assertEquals(List.of(), store.recovered().takeUnclaimed());
@@ -164,32 +164,32 @@ class LogStoreTest {
     }
 
     @Test
-    void aNewPartitionKnowsNothingOfAnOldOneOfItsNameNotEvenAfterACrash() throws Exception {
-        open(OLD, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
-        store.checkpoints().note(List.of(new LogCheckpoint(TOPIC, 0, 10, 10, 5, 7)));
-        store.delete(store.leaving(OLD, TOPIC));
+    void newPartitionInheritsNoCheckpointsOfItsNameEvenAfterACrash() throws Exception {
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        store.checkpoints().update(List.of(new LogCheckpoint(TOPIC, 0, 10, 10, 5, 7)));
+        store.delete(store.beginRemoval(OLD, TOPIC));
         control.run();
         store = restarted();
-        open(NEW, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
-        assertEquals(0, ((OpenedLog.Ready) opened.getLast()).highWatermark());
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        assertEquals(0, ((LogOpenResult.Ready) opened.getLast()).highWatermark());
 
         LogDirectory afterACrash = LogDirectory.scan(disk, directory, ID);
-        CheckpointFile.Partition at = new CheckpointFile.Partition(TOPIC, 0);
-        assertEquals(0, afterACrash.watermark(at));
-        assertEquals(0, afterACrash.recoveryPoint(at));
-        assertEquals(0, afterACrash.logStart(at));
-        assertEquals(0, afterACrash.openInfo(at).cleanedTo());
+        CheckpointFile.Partition partition = new CheckpointFile.Partition(TOPIC, 0);
+        assertEquals(0, afterACrash.watermark(partition));
+        assertEquals(0, afterACrash.recoveryPoint(partition));
+        assertEquals(0, afterACrash.logStart(partition));
+        assertEquals(0, afterACrash.openInfo(partition).cleanedTo());
     }
 
     /** Two writers of one file took each other's half away, which looked like a failed disk. */
     @Test
     void theLastCheckpointWaitsForTheOneThatIsBeingWritten() throws Exception {
-        open(OLD, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         stalled = true;
-        store.checkpoints().note(List.of(new LogCheckpoint(TOPIC, 0, 10, 10, 0, 0)));
+        store.checkpoints().update(List.of(new LogCheckpoint(TOPIC, 0, 10, 10, 0, 0)));
         boolean[] ended = {false};
-        store.checkpoints().end(List.of(new LogCheckpoint(TOPIC, 0, 20, 20, 0, 0)), 1, () -> ended[0] = true);
-        store.checkpoints().note(List.of(new LogCheckpoint(TOPIC, 0, 15, 15, 0, 0)));
+        store.checkpoints().close(List.of(new LogCheckpoint(TOPIC, 0, 20, 20, 0, 0)), 1, () -> ended[0] = true);
+        store.checkpoints().update(List.of(new LogCheckpoint(TOPIC, 0, 15, 15, 0, 0)));
         assertEquals(1, waiting.size());
         waiting.removeFirst().run();
         control.run();
@@ -205,15 +205,15 @@ class LogStoreTest {
 
     /** An older controller let such topics be created; deleting one destroyed the cluster. */
     @Test
-    void theControllersLogIsNeverTakenForAReplica() throws Exception {
+    void metadataLogIsNeverTreatedAsAReplica() throws Exception {
         Path metadata = Files.createDirectory(directory.resolve("__cluster_metadata-0"));
         Files.writeString(metadata.resolve("00000000000000000001.raft"), "all there is");
         for (String name : List.of("__cluster_metadata", "../outside", "a\u0000b")) {
             store.open(
-                    OLD, name, LogConfig.DEFAULT, new LogStore.Opening(PartitionImage.UNASSIGNED, true), opened::add);
+                    OLD, name, LogConfig.DEFAULT, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true), opened::add);
             control.run();
-            assertInstanceOf(OpenedLog.Failed.class, opened.getLast());
-            store.delete(store.leaving(OLD, name));
+            assertInstanceOf(LogOpenResult.Failed.class, opened.getLast());
+            store.delete(store.beginRemoval(OLD, name));
             control.run();
         }
         assertEquals("all there is", Files.readString(metadata.resolve("00000000000000000001.raft")));
@@ -221,33 +221,33 @@ class LogStoreTest {
     }
 
     @Test
-    void oneThatIsBeingOpenedIsNotAbandoned() {
-        LogStore.Opening asked = new LogStore.Opening(PartitionImage.UNASSIGNED, true);
-        open(OLD, asked);
-        LogStore.Leaving leaving = store.leaving(OLD, TOPIC);
-        store.abandon(leaving, asked);
-        open(NEW, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
+    void openThatHasStartedIsNotAbandoned() {
+        LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
+        open(OLD, request);
+        LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
+        store.abandon(removal, request);
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         assertEquals(1, opened.size(), "the new one waits until the old one is deleted");
-        store.delete(leaving);
+        store.delete(removal);
         control.run();
         assertEquals(2, opened.size());
     }
 
     /** The broker ended itself: its log was gone while it was still being flushed. */
     @Test
-    void aPartitionThatCameBackAndLeftAgainDoesNotDeleteWhatWasHereBeforeIt() {
-        open(OLD, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
-        LogStore.Leaving first = store.leaving(OLD, TOPIC);
-        LogStore.Opening again = new LogStore.Opening(PartitionImage.UNASSIGNED, true);
+    void secondRemovalDoesNotDeleteALogThatIsStillInUse() {
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        LogStore.Removal first = store.beginRemoval(OLD, TOPIC);
+        LogStore.OpenRequest again = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
         open(OLD, again);
-        LogStore.Leaving second = store.leaving(OLD, TOPIC);
+        LogStore.Removal second = store.beginRemoval(OLD, TOPIC);
         store.abandon(second, again);
         control.run();
         assertTrue(Files.exists(log()), "its user has not closed it");
         store.delete(first);
         control.run();
         assertFalse(Files.exists(log()));
-        open(NEW, new LogStore.Opening(PartitionImage.UNASSIGNED, true));
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         assertEquals(2, opened.size());
     }
 }

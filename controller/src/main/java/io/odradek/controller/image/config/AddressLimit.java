@@ -13,14 +13,14 @@ public record AddressLimit(String host, int connections) {
 
     static AddressLimit parse(String text) {
         int colon = text.lastIndexOf(':');
-        String host = colon < 0 ? "" : Texts.bare(text.substring(0, colon));
+        String host = colon < 0 ? "" : ConfigText.trim(text.substring(0, colon));
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         }
         if (host.isEmpty() || host.chars().anyMatch(Character::isWhitespace)) {
             throw new IllegalArgumentException("it must be a list of host:number, as 10.0.0.7:200.");
         }
-        return new AddressLimit(host, NUMBER.reader().apply(Texts.bare(text.substring(colon + 1))));
+        return new AddressLimit(host, NUMBER.reader().apply(ConfigText.trim(text.substring(colon + 1))));
     }
 
     /** Why these settings would refuse every connection, as a sentence; empty if they do not. */

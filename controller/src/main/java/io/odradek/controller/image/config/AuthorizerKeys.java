@@ -19,15 +19,15 @@ public final class AuthorizerKeys {
                     "authorizer.audit.only",
                     false,
                     "Odradek's own: the authorizer denies nothing, and the audit log shows what it would deny. For introducing ACLs in a running cluster.")
-            .vital()
-            .with(ConfigKey.Trait.OWN);
+            .critical()
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
 
     private AuthorizerKeys() {}
 
     /** Whether releases 1 and 2 enforced no ACL with these settings, although they name an authorizer. */
-    public static boolean wasNotEnforced(Map<String, String> given) {
-        return CLASS_NAME.in(given).equals(STANDARD)
-                && SecurityKeys.SUPER_USERS.in(given).isEmpty()
-                && !SecurityKeys.ALLOW_EVERYONE.in(given);
+    public static boolean wasNotEnforced(Map<String, String> properties) {
+        return CLASS_NAME.in(properties).equals(STANDARD)
+                && SecurityKeys.SUPER_USERS.in(properties).isEmpty()
+                && !SecurityKeys.ALLOW_EVERYONE.in(properties);
     }
 }

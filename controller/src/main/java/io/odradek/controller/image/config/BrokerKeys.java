@@ -41,31 +41,31 @@ public final class BrokerKeys {
     }
 
     /** All declared keys, by topic. */
-    static Map<String, List<ConfigKey<?>>> chapters() {
-        Map<String, List<ConfigKey<?>>> chapters = new LinkedHashMap<>();
-        chapters.put("The node and the controllers' quorum", NodeKeys.ALL);
-        chapters.put("Listeners, connections and threads", NetKeys.ALL);
-        chapters.put("Access", SecurityKeys.ALL);
-        chapters.put("Access by tokens (OAUTHBEARER)", BearerKeys.ALL);
-        chapters.put("TLS", TlsKeys.ALL);
-        chapters.put("Plug-ins", PluginKeys.ALL);
-        chapters.put("Quotas of clients", QuotaKeys.ALL);
-        chapters.put("Limits on what clients create", LimitKeys.ALL);
-        chapters.put("Logs", LogKeys.ALL);
-        chapters.put("Compaction", CleanerKeys.ALL);
-        chapters.put("Topics and replication", ReplicationKeys.ALL);
-        chapters.put("Groups", GroupKeys.ALL);
-        chapters.put("Share groups", ShareKeys.ALL);
-        chapters.put("Streams groups", StreamsKeys.ALL);
-        chapters.put("Transactions", TransactionKeys.ALL);
-        chapters.put("Console, balancing, metrics of clients", OperationKeys.ALL);
-        chapters.put("Accepted for compatibility", InertKeys.ALL);
-        return chapters;
+    static Map<String, List<ConfigKey<?>>> sections() {
+        Map<String, List<ConfigKey<?>>> sections = new LinkedHashMap<>();
+        sections.put("The node and the controllers' quorum", NodeKeys.ALL);
+        sections.put("Listeners, connections and threads", NetKeys.ALL);
+        sections.put("Access", SecurityKeys.ALL);
+        sections.put("Access by tokens (OAUTHBEARER)", OAuthBearerKeys.ALL);
+        sections.put("TLS", TlsKeys.ALL);
+        sections.put("Plug-ins", PluginKeys.ALL);
+        sections.put("Quotas of clients", QuotaKeys.ALL);
+        sections.put("Limits on what clients create", LimitKeys.ALL);
+        sections.put("Logs", LogKeys.ALL);
+        sections.put("Compaction", CleanerKeys.ALL);
+        sections.put("Topics and replication", ReplicationKeys.ALL);
+        sections.put("Groups", GroupKeys.ALL);
+        sections.put("Share groups", ShareKeys.ALL);
+        sections.put("Streams groups", StreamsKeys.ALL);
+        sections.put("Transactions", TransactionKeys.ALL);
+        sections.put("Console, balancing, metrics of clients", OperationKeys.ALL);
+        sections.put("Accepted for compatibility", InertKeys.ALL);
+        return sections;
     }
 
     private static Map<String, ConfigKey<?>> byName() {
         Map<String, ConfigKey<?>> keys = new TreeMap<>();
-        chapters().values().stream().flatMap(List::stream).forEach(key -> keys.put(key.name(), key));
+        sections().values().stream().flatMap(List::stream).forEach(key -> keys.put(key.name(), key));
         return Collections.unmodifiableMap(keys);
     }
 }

@@ -42,7 +42,7 @@ public final class ClientMetricsKeys {
             "Which clients are asked: those that fit every expression (RE2); empty: all.");
 
     private static final Map<String, ResourceKey<?>> BY_NAME = Stream.<ConfigKey<?>>of(INTERVAL_MS, METRICS, MATCH)
-            .map(ResourceKey::alone)
+            .map(ResourceKey::withoutSynonym)
             .collect(Collectors.collectingAndThen(
                     Collectors.toMap(ResourceKey::name, key -> key, (a, _) -> a, TreeMap::new),
                     java.util.Collections::unmodifiableMap));

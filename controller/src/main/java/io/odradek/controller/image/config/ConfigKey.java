@@ -26,13 +26,13 @@ public record ConfigKey<T>(
          * Says who and where a node is, or whom it may trust: no default can stand for a value that
          * cannot be used, so a node that has one does not start.
          */
-        VITAL,
+        CRITICAL,
         /** The default depends on the computer. */
-        DEFAULT_BY_COMPUTER,
+        MACHINE_DEPENDENT_DEFAULT,
         /** Apache Kafka accepts it and shows it to nobody. */
         INTERNAL,
         /** Ours alone. Tools that copy all configs to Apache Kafka would be refused there, so it is shown where set. */
-        OWN
+        ODRADEK_ONLY
     }
 
     /**
@@ -40,21 +40,21 @@ public record ConfigKey<T>(
      */
     public T parse(String text) {
         try {
-            return rule.reader().apply(Texts.bare(text));
+            return rule.reader().apply(ConfigText.trim(text));
         } catch (IllegalArgumentException e) {
-            throw new ConfigException(flaw(text).orElseThrow());
+            throw new ConfigException(validationError(text).orElseThrow());
         }
     }
 
     /** Why {@code text} cannot be used: a sentence; empty when it can. */
-    public Optional<String> flaw(String text) {
-        return problem(text).map(rule -> "%s is '%s': %s".formatted(name, shown(text), rule));
+    public Optional<String> validationError(String text) {
+        return problem(text).map(rule -> "%s is '%s': %s".formatted(name, displayValue(text), rule));
     }
 
     /** What {@code text} would have to be: a sentence; empty when it is. */
     public Optional<String> problem(String text) {
         try {
-            var _ = rule.reader().apply(Texts.bare(text));
+            var _ = rule.reader().apply(ConfigText.trim(text));
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -62,18 +62,18 @@ public record ConfigKey<T>(
     }
 
     /** As one line of a message or a log can hold it. */
-    public static String shown(String text) {
-        return Texts.shown(Texts.bare(text));
+    public static String displayValue(String text) {
+        return ConfigText.forDisplay(ConfigText.trim(text));
     }
 
     /** The one way to write what {@code text} means. */
-    public String normal(String text) {
+    public String normalize(String text) {
         return rule.writer().apply(parse(text));
     }
 
-    /** What it is in {@code given}; its default where that cannot be used, too. */
-    public T in(Map<String, String> given) {
-        @Nullable String text = given.get(name);
+    /** What it is in {@code properties}; its default where that cannot be used, too. */
+    public T in(Map<String, String> properties) {
+        @Nullable String text = properties.get(name);
         return text == null || problem(text).isPresent() ? byDefault() : parse(text);
     }
 
@@ -90,12 +90,12 @@ public record ConfigKey<T>(
     }
 
     /** Whether it is listed for a resource that does not set it. */
-    public boolean isShownUnset() {
-        return !is(Trait.INTERNAL) && !is(Trait.OWN);
+    public boolean isListedWhenUnset() {
+        return !is(Trait.INTERNAL) && !is(Trait.ODRADEK_ONLY);
     }
 
     /** What people are told of it. */
-    public String meaning() {
+    public String description() {
         return (is(Trait.WITHOUT_EFFECT) ? "No effect: " : "") + doc;
     }
 
@@ -109,9 +109,9 @@ public record ConfigKey<T>(
     }
 
     ConfigKey<T> with(Trait trait) {
-        EnumSet<Trait> more = EnumSet.of(trait);
-        more.addAll(traits);
-        return new ConfigKey<>(name, type, defaultText, rule, Set.copyOf(more), doc);
+        EnumSet<Trait> extended = EnumSet.of(trait);
+        extended.addAll(traits);
+        return new ConfigKey<>(name, type, defaultText, rule, Set.copyOf(extended), doc);
     }
 
     /** The same key, followed by a running broker. */
@@ -119,8 +119,8 @@ public record ConfigKey<T>(
         return with(Trait.DYNAMIC);
     }
 
-    ConfigKey<T> vital() {
-        return with(Trait.VITAL);
+    ConfigKey<T> critical() {
+        return with(Trait.CRITICAL);
     }
 
     ConfigKey<T> withoutEffect() {

@@ -147,7 +147,7 @@ public final class GroupKeys {
             CONSUMER_MIN_HEARTBEAT_MS,
             CONSUMER_MAX_HEARTBEAT_MS,
             CONSUMER_MAX_SIZE,
-            CONSUMER_ASSIGNMENT_MS.usual(),
+            CONSUMER_ASSIGNMENT_MS.defaultKey(),
             CONSUMER_ASSIGNMENT_MS.min(),
             CONSUMER_ASSIGNMENT_MS.max(),
             CONSUMER_ASSIGNORS,

@@ -4,7 +4,7 @@ package io.odradek.controller.image.config;
 public record HostPort(String host, int port) {
 
     /** Whether it stands for every address of this computer. */
-    public boolean isEverywhere() {
+    public boolean isWildcard() {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
     }
 

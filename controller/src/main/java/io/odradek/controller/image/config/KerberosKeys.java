@@ -15,14 +15,14 @@ public final class KerberosKeys {
                     "sasl.kerberos.service.name",
                     null,
                     "The first component of the nodes' Kerberos principals, usually kafka. The JAAS option serviceName is equivalent.")
-            .vital();
+            .critical();
     public static final ConfigKey<List<String>> RULES = key(
                     "sasl.kerberos.principal.to.local.rules",
                     ConfigType.LIST,
                     "DEFAULT",
                     ValueRule.list(),
                     "Maps Kerberos principals to users; the first matching rule applies, and a principal without one is refused. DEFAULT takes the first component of principals in the default realm.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> KINIT = ofString(
             "sasl.kerberos.kinit.cmd",
             "/usr/bin/kinit",

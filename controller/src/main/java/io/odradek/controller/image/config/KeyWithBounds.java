@@ -3,14 +3,14 @@ package io.odradek.controller.image.config;
 import java.util.stream.Stream;
 
 /** A broker key that gives groups a default, and the two that bound what a group may have instead. */
-public record KeyWithBounds(ConfigKey<Integer> usual, ConfigKey<Integer> min, ConfigKey<Integer> max) {
+public record KeyWithBounds(ConfigKey<Integer> defaultKey, ConfigKey<Integer> min, ConfigKey<Integer> max) {
     /** @param prefix such as {@code group.share.}, behind which {@code min.} and {@code max.} stand */
-    static KeyWithBounds of(String prefix, String name, int least, int usual, int most, String doc) {
-        String own = prefix.replaceFirst("^group\\.", "") + name;
+    static KeyWithBounds of(String prefix, String name, int minValue, int defaultValue, int maxValue, String doc) {
+        String groupKey = prefix.replaceFirst("^group\\.", "") + name;
         return new KeyWithBounds(
-                ConfigKey.ofInt(prefix + name, usual, 1, doc),
-                ConfigKey.ofInt(prefix + "min." + name, least, 1, "The least " + own + " that a group may have."),
-                ConfigKey.ofInt(prefix + "max." + name, most, 1, "The most " + own + " that a group may have."));
+                ConfigKey.ofInt(prefix + name, defaultValue, 1, doc),
+                ConfigKey.ofInt(prefix + "min." + name, minValue, 1, "The least " + groupKey + " that a group may have."),
+                ConfigKey.ofInt(prefix + "max." + name, maxValue, 1, "The most " + groupKey + " that a group may have."));
     }
 
     /** @param type {@code consumer}, {@code share} or {@code streams} */
@@ -30,6 +30,6 @@ public record KeyWithBounds(ConfigKey<Integer> usual, ConfigKey<Integer> min, Co
     }
 
     Stream<ConfigKey<?>> all() {
-        return Stream.of(usual, min, max);
+        return Stream.of(defaultKey, min, max);
     }
 }

@@ -13,9 +13,9 @@ public final class LimitKeys {
 
     /** A key that defaults to the usable heap divided by {@code heapDivisor}. */
     public record Limit(ConfigKey<Long> key, int heapDivisor) {
-        public long in(Map<String, String> given, long heapBytes) {
+        public long in(Map<String, String> properties, long heapBytes) {
             long usable = Math.max(heapBytes - BASE_HEAP_BYTES, heapBytes / 4);
-            return key.byDefault(Long.toString(usable / heapDivisor)).in(given);
+            return key.byDefault(Long.toString(usable / heapDivisor)).in(properties);
         }
     }
 
@@ -32,10 +32,10 @@ public final class LimitKeys {
     static final List<ConfigKey<?>> ALL =
             List.of(GROUPS.key(), MEMBERS.key(), TRANSACTIONS.key(), SHARES.key(), PRODUCERS.key(), PARTITIONS.key());
 
-    /** The static configs of a controller with that heap: {@code given}, with the partition limit filled in. */
-    public static Map<String, String> withPartitionLimit(Map<String, String> given, long heapBytes) {
-        Map<String, String> configs = new TreeMap<>(given);
-        configs.put(PARTITIONS.key().name(), Long.toString(PARTITIONS.in(given, heapBytes)));
+    /** The static configs of a controller with that heap: {@code properties}, with the partition limit filled in. */
+    public static Map<String, String> withPartitionLimit(Map<String, String> properties, long heapBytes) {
+        Map<String, String> configs = new TreeMap<>(properties);
+        configs.put(PARTITIONS.key().name(), Long.toString(PARTITIONS.in(properties, heapBytes)));
         return configs;
     }
 
@@ -47,6 +47,6 @@ public final class LimitKeys {
     }
 
     private static Limit limit(String name, int heapDivisor, String doc) {
-        return new Limit(ConfigKey.ofOptionalLong(name, 1, doc).with(ConfigKey.Trait.OWN), heapDivisor);
+        return new Limit(ConfigKey.ofOptionalLong(name, 1, doc).with(ConfigKey.Trait.ODRADEK_ONLY), heapDivisor);
     }
 }

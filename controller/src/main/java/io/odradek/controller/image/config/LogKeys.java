@@ -15,14 +15,14 @@ public final class LogKeys {
 
     public static final ConfigKey<String> LOG_DIR = ofString(
                     "log.dir", "/tmp/kafka-logs", "The log directory, where log.dirs is not set.")
-            .vital();
+            .critical();
     public static final ConfigKey<List<String>> LOG_DIRS = key(
                     "log.dirs",
                     ConfigType.LIST,
                     null,
                     ValueRule.list(),
                     "The directories that keep partitions, separated by commas.")
-            .vital();
+            .critical();
     public static final ConfigKey<List<String>> CORDONED = key(
                     "cordoned.log.dirs",
                     ConfigType.LIST,

@@ -43,7 +43,7 @@ public final class LoginKeys {
                     "sasl.oauthbearer.token.endpoint.url",
                     null,
                     "Where a node gets its own token: a token endpoint for the client credentials grant, or file:/path.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> CLIENT_ID = ofString(
             "sasl.oauthbearer.client.credentials.client.id",
             null,
@@ -139,6 +139,6 @@ public final class LoginKeys {
                 },
                 text -> text);
         return key(name, ConfigType.CLASS, byDefault, rule, "The listed classes are built in; any other is refused.")
-                .vital();
+                .critical();
     }
 }

@@ -21,7 +21,7 @@ public final class NetKeys {
                     "PLAINTEXT://:9092",
                     ValueRule.list("a list of NAME://host:port", Listener::parse),
                     "Where this node listens, as NAME://host:port; an empty host is every address.")
-            .vital();
+            .critical();
     public static final ConfigKey<List<Listener>> ADVERTISED = key(
                     "advertised.listeners",
                     ConfigType.LIST,
@@ -29,15 +29,15 @@ public final class NetKeys {
                     ValueRule.list("a list of NAME://host:port", Listener::parse),
                     "Where clients and other nodes reach this node's listeners, as"
                             + " NAME://host:port, where that is not what listeners says.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> PROTOCOL_MAP = ofString(
                     "listener.security.protocol.map",
                     "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
                     "The security protocol of each listener name.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> INTER_BROKER_LISTENER = ofString(
                     "inter.broker.listener.name", null, "The name of the listener at which brokers reach each other.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> INTER_BROKER_PROTOCOL = key(
                     "security.inter.broker.protocol",
                     ConfigType.STRING,
@@ -45,7 +45,7 @@ public final class NetKeys {
                     ValueRule.oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
                     "The security protocol of the listener at which brokers reach each other,"
                             + " where inter.broker.listener.name is not set.")
-            .vital();
+            .critical();
     public static final ConfigKey<Integer> SHARDS = ofInt(
                     "num.network.threads",
                     Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
@@ -53,7 +53,7 @@ public final class NetKeys {
                     THREADS_MAX,
                     "Event loops that serve connections and own partitions; by default one for"
                             + " every two processors.")
-            .with(Trait.DEFAULT_BY_COMPUTER);
+            .with(Trait.MACHINE_DEPENDENT_DEFAULT);
     public static final ConfigKey<Integer> IO_THREADS = ofInt(
                     "num.io.threads", 8, 1, THREADS_MAX, "Threads for disk work that would stall an event loop.")
             .dynamic();
@@ -90,14 +90,14 @@ public final class NetKeys {
                     Integer.MAX_VALUE,
                     0,
                     "Clients' connections at the same time; brokers and administrators are let in above it. With the prefix listener.name.NAME. it limits one listener, without exceptions.")
-            .vital()
+            .critical()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP = ofInt(
                     "max.connections.per.ip",
                     Integer.MAX_VALUE,
                     0,
                     "Connections at the same time from one address, including those of brokers and administrators.")
-            .vital()
+            .critical()
             .dynamic();
     public static final ConfigKey<List<AddressLimit>> CONNECTIONS_OF_ADDRESSES = key(
                     "max.connections.per.ip.overrides",
@@ -105,7 +105,7 @@ public final class NetKeys {
                     "",
                     ValueRule.list("a list of host:number", AddressLimit::parse),
                     "Addresses or host names with another limit than max.connections.per.ip, as host:number.")
-            .vital()
+            .critical()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTION_RATE = ofInt(
                     "max.connection.creation.rate",
@@ -113,7 +113,7 @@ public final class NetKeys {
                     1,
                     "New connections per second; others wait to be accepted. The inter-broker listener is exempt unless it is the only one. With the prefix listener.name.NAME. it limits one listener.")
             .roundedUp(0, 1)
-            .vital()
+            .critical()
             .dynamic();
     public static final ConfigKey<Long> IDLE_MS = ofLong(
                     "connections.max.idle.ms",

@@ -18,17 +18,17 @@ public final class NodeKeys {
                     null,
                     ValueRule.someOf("broker", "controller"),
                     "broker, controller, or both.")
-            .vital();
+            .critical();
     public static final ConfigKey<Integer> NODE_ID = key(
                     "node.id",
                     ConfigType.INT,
                     null,
                     ValueRule.integer(0, Integer.MAX_VALUE),
                     "This node's number, unique in the cluster.")
-            .vital();
+            .critical();
     public static final ConfigKey<Integer> BROKER_ID = ofInt(
                     "broker.id", -1, -1, "The old name of node.id; must equal it where both are set.")
-            .vital();
+            .critical();
     public static final ConfigKey<Boolean> FORMAT_NEW_NODE = ofBoolean(
             "format.new.node",
             false,
@@ -49,14 +49,14 @@ public final class NodeKeys {
                     ValueRule.list("a list of id@host:port", QuorumVoter::parse),
                     "The controllers of a quorum that stays as it is, as id@host:port of their"
                             + " controller listeners.")
-            .vital();
+            .critical();
     public static final ConfigKey<List<HostPort>> QUORUM_BOOTSTRAP = key(
                     "controller.quorum.bootstrap.servers",
                     ConfigType.LIST,
                     "",
                     ValueRule.list("a list of host:port", HostPort::parse),
                     "Controllers that a node asks first, as host:port; for a quorum whose" + " members come and go.")
-            .vital();
+            .critical();
     public static final ConfigKey<Boolean> QUORUM_AUTO_JOIN = ofBoolean(
             "controller.quorum.auto.join.enable",
             false,
@@ -67,7 +67,7 @@ public final class NodeKeys {
                     null,
                     ValueRule.list(),
                     "Names of the listeners that controllers use.")
-            .vital();
+            .critical();
     public static final ConfigKey<Integer> ELECTION_TIMEOUT_MS = ofInt(
             "controller.quorum.election.timeout.ms",
             1000,
@@ -129,7 +129,7 @@ public final class NodeKeys {
                     "metadata.log.dir",
                     null,
                     "Where a controller keeps the metadata log; the first log directory by default.")
-            .vital();
+            .critical();
     public static final ConfigKey<Long> SNAPSHOT_BYTES = ofLong(
             "metadata.log.max.record.bytes.between.snapshots",
             20 << 20,

@@ -61,19 +61,19 @@ public final class PluginKeys {
                     10_000,
                     1,
                     "Odradek's own. A call to a plug-in that takes longer, including its time in the queue, is denied.")
-            .vital()
-            .with(ConfigKey.Trait.OWN);
+            .critical()
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Integer> START_TIMEOUT_MS = ofInt(
                     "plugin.start.timeout.ms",
                     60_000,
                     1,
                     "Odradek's own. The node does not start if a plug-in takes longer to load, to become ready or to provide a value.")
-            .vital()
-            .with(ConfigKey.Trait.OWN);
+            .critical()
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Integer> THREADS = ofInt(
                     "plugin.threads", 8, 1, 1024, "Odradek's own. The most threads that call one plug-in at a time.")
-            .vital()
-            .with(ConfigKey.Trait.OWN);
+            .critical()
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
 
     static final List<ConfigKey<?>> ALL =
             List.of(PRINCIPAL_BUILDER, CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY, TIMEOUT_MS, START_TIMEOUT_MS, THREADS);
@@ -94,8 +94,8 @@ public final class PluginKeys {
                     || name.equals(CREATE_TOPIC_POLICY.name())
                     || name.equals(ALTER_CONFIG_POLICY.name())
                     || isOfListener(name);
-            if (namesClass && !isBuiltIn(name, Texts.bare(text))) {
-                classes.put(name, Texts.bare(text));
+            if (namesClass && !isBuiltIn(name, ConfigText.trim(text))) {
+                classes.put(name, ConfigText.trim(text));
             }
         });
         return Collections.unmodifiableSortedMap(classes);
@@ -125,7 +125,7 @@ public final class PluginKeys {
     /** A key whose value is a class name, or empty. */
     static ConfigKey<String> ofClass(String name, ConfigType type, @Nullable String byDefault, String doc) {
         return key(name, type, byDefault, new ValueRule<>("a class name", PluginKeys::className, text -> text), doc)
-                .vital();
+                .critical();
     }
 
     private static String className(String text) {

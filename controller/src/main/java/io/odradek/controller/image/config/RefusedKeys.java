@@ -10,33 +10,33 @@ public final class RefusedKeys {
     private static final String NO_ASSERTIONS =
             "a node cannot log in with a JWT assertion; use the client credentials grant or a token file";
 
-    private static final SortedMap<String, Refused> ALL = byName();
+    private static final SortedMap<String, RefusedKey> ALL = byName();
 
     /**
      * @param apacheDefault empty where it is null
      * @param reason a clause with the cause and the fix
      */
-    public record Refused(String apacheDefault, String reason) {}
+    public record RefusedKey(String apacheDefault, String reason) {}
 
     private RefusedKeys() {}
 
-    public static SortedMap<String, Refused> all() {
+    public static SortedMap<String, RefusedKey> all() {
         return ALL;
     }
 
-    private static SortedMap<String, Refused> byName() {
-        SortedMap<String, Refused> keys = new TreeMap<>();
+    private static SortedMap<String, RefusedKey> byName() {
+        SortedMap<String, RefusedKey> keys = new TreeMap<>();
         keys.put(
                 "client.quota.callback.class",
-                new Refused("", "quota callbacks are not supported; set quotas with kafka-configs.sh"));
-        keys.put(ASSERTION + "algorithm", new Refused("RS256", NO_ASSERTIONS));
-        keys.put(ASSERTION + "claim.exp.seconds", new Refused("300", NO_ASSERTIONS));
-        keys.put(ASSERTION + "claim.jti.include", new Refused("false", NO_ASSERTIONS));
-        keys.put(ASSERTION + "claim.nbf.seconds", new Refused("60", NO_ASSERTIONS));
+                new RefusedKey("", "quota callbacks are not supported; set quotas with kafka-configs.sh"));
+        keys.put(ASSERTION + "algorithm", new RefusedKey("RS256", NO_ASSERTIONS));
+        keys.put(ASSERTION + "claim.exp.seconds", new RefusedKey("300", NO_ASSERTIONS));
+        keys.put(ASSERTION + "claim.jti.include", new RefusedKey("false", NO_ASSERTIONS));
+        keys.put(ASSERTION + "claim.nbf.seconds", new RefusedKey("60", NO_ASSERTIONS));
         for (String name : new String[] {
             "claim.aud", "claim.iss", "claim.sub", "file", "private.key.file", "private.key.passphrase", "template.file"
         }) {
-            keys.put(ASSERTION + name, new Refused("", NO_ASSERTIONS));
+            keys.put(ASSERTION + name, new RefusedKey("", NO_ASSERTIONS));
         }
         return Collections.unmodifiableSortedMap(keys);
     }

@@ -25,7 +25,7 @@ public final class ReplicationKeys {
                     1,
                     "In-sync replicas that a partition must have for a producer with acks=all" + " to write to it.")
             .dynamic()
-            .vital();
+            .critical();
     public static final ConfigKey<Boolean> UNCLEAN_ELECTION = ofBoolean(
                     "unclean.leader.election.enable",
                     false,

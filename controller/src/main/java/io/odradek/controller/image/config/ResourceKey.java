@@ -15,12 +15,12 @@ public record ResourceKey<T>(ConfigKey<T> key, List<Synonym> synonyms) {
         /** A value of the broker key in this config's unit; as it is where that has none. */
         String convert(String text) {
             if (key.problem(text).isPresent()) {
-                return Texts.bare(text);
+                return ConfigText.trim(text);
             }
             if (factor == 1) {
-                return key.normal(text);
+                return key.normalize(text);
             }
-            long value = Long.parseLong(key.normal(text));
+            long value = Long.parseLong(key.normalize(text));
             // Negative values mean "without limit", in any unit.
             return Long.toString(value < 0 ? value : Math.multiplyExact(value, factor));
         }
@@ -36,12 +36,12 @@ public record ResourceKey<T>(ConfigKey<T> key, List<Synonym> synonyms) {
     }
 
     /** A config that means what one broker key means. */
-    static <T> ResourceKey<T> same(String name, ConfigKey<T> broker) {
+    static <T> ResourceKey<T> withSynonym(String name, ConfigKey<T> broker) {
         return new ResourceKey<>(broker.named(name), List.of(new Synonym(broker, 1)));
     }
 
     /** A config without a broker key. */
-    static <T> ResourceKey<T> alone(ConfigKey<T> key) {
+    static <T> ResourceKey<T> withoutSynonym(ConfigKey<T> key) {
         return new ResourceKey<>(key, List.of());
     }
 }

@@ -16,7 +16,7 @@ public final class SaslKeys {
             Pattern.compile("(?:plain|scram-sha-256|scram-sha-512|oauthbearer|gssapi)\\.");
 
     private static final Map<String, ConfigKey<?>> OF_MECHANISM = byName(Stream.of(
-                    BearerKeys.ALL,
+                    OAuthBearerKeys.ALL,
                     KerberosKeys.ALL,
                     List.<ConfigKey<?>>of(LoginKeys.URL_ENCODE, SecurityKeys.REAUTHENTICATION_MS))
             .flatMap(List::stream));

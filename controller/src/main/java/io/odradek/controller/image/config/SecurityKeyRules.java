@@ -57,12 +57,12 @@ public final class SecurityKeyRules {
      * @throws ConfigException unless the value is enforced, or changes nothing
      */
     public static void check(String name, String base, boolean implemented, Map<String, String> properties) {
-        String value = Texts.bare(properties.getOrDefault(name, ""));
+        String value = ConfigText.trim(properties.getOrDefault(name, ""));
         @Nullable ConfigKey<?> key = BrokerKeys.all().get(base);
-        RefusedKeys.@Nullable Refused refused = RefusedKeys.all().get(base);
-        if (refused != null) {
-            if (!value.isEmpty() && !value.equalsIgnoreCase(refused.apacheDefault())) {
-                throw refusal(name, refused.reason() + ", and remove the key");
+        RefusedKeys.@Nullable RefusedKey refusedKey = RefusedKeys.all().get(base);
+        if (refusedKey != null) {
+            if (!value.isEmpty() && !value.equalsIgnoreCase(refusedKey.apacheDefault())) {
+                throw refusal(name, refusedKey.reason() + ", and remove the key");
             }
         } else if (key == null) {
             if (!implemented && !value.isEmpty() && !isUnreadJaas(name)) {
@@ -74,7 +74,7 @@ public final class SecurityKeyRules {
                 throw refusal(name, prefixAdvice(base));
             }
         } else if (implemented) {
-            var _ = key.named(Texts.shown(name)).parse(value);
+            var _ = key.named(ConfigText.forDisplay(name)).parse(value);
         } else if (!isSame(key, value, properties.get(base))) {
             throw refusal(name, prefixAdvice(base));
         }
@@ -112,6 +112,6 @@ public final class SecurityKeyRules {
     }
 
     private static ConfigException refusal(String name, String reason) {
-        return new ConfigException("%s cannot be enforced: %s.".formatted(Texts.shown(name), reason));
+        return new ConfigException("%s cannot be enforced: %s.".formatted(ConfigText.forDisplay(name), reason));
     }
 }

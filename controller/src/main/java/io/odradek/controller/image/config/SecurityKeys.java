@@ -23,38 +23,38 @@ public final class SecurityKeys {
                     "SCRAM-SHA-256,SCRAM-SHA-512",
                     ValueRule.someOf(MECHANISMS),
                     "How clients authenticate at listeners that speak SASL_SSL or SASL_PLAINTEXT; for one of them, listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos login module offers GSSAPI only.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> MECHANISM_BETWEEN_BROKERS = key(
                     "sasl.mechanism.inter.broker.protocol",
                     ConfigType.STRING,
                     "PLAIN",
                     ValueRule.oneOf(MECHANISMS),
                     "How brokers authenticate to each other, where their listener speaks SASL_SSL or SASL_PLAINTEXT. If unset, GSSAPI where that listener offers it.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> MECHANISM_TO_CONTROLLERS = key(
                     "sasl.mechanism.controller.protocol",
                     ConfigType.STRING,
                     "GSSAPI",
                     ValueRule.oneOf(MECHANISMS),
                     "How nodes authenticate to controllers whose listener uses SASL_SSL or SASL_PLAINTEXT.")
-            .vital();
+            .critical();
     public static final ConfigKey<Long> REAUTHENTICATION_MS = ofLong(
                     "connections.max.reauth.ms",
                     0,
                     0,
                     "After so long a client authenticates again, as clients do by themselves since Kafka 2.2, or is closed; 0: once is enough. Also with the prefix listener.name.NAME. or listener.name.NAME.MECHANISM.")
             .roundedUpTo(0)
-            .vital();
+            .critical();
     public static final ConfigKey<Integer> FAILURE_DELAY_MS = ofInt(
                     "connection.failed.authentication.delay.ms",
                     100,
                     0,
                     "How long a client whose SASL authentication failed waits for the error and the close.")
-            .vital();
+            .critical();
     public static final ConfigKey<Integer> RECEIVE_BYTES = ofInt(
                     "sasl.server.max.receive.size", 64 << 10, 0, "The largest request before SASL authentication.")
             .roundedUpTo(0)
-            .vital();
+            .critical();
     public static final ConfigKey<String> AUTHORIZER = AuthorizerKeys.CLASS_NAME;
     public static final ConfigKey<List<String>> SUPER_USERS = key(
                     "super.users",
@@ -62,7 +62,7 @@ public final class SecurityKeys {
                     "",
                     new ValueRule<>(USERS, SecurityKeys::users, users -> String.join(";", users)),
                     "May do everything, whatever ACLs say.")
-            .vital();
+            .critical();
     public static final ConfigKey<Boolean> ALLOW_EVERYONE = ofBoolean(
             "allow.everyone.if.no.acl.found",
             false,
@@ -73,7 +73,7 @@ public final class SecurityKeys {
                     "",
                     new ValueRule<>("a user such as User:node-{id}", SecurityKeys::user, text -> text),
                     "Odradek's own: the user that each node is known by, with {id} for its node.id, so that none can act for another.")
-            .vital();
+            .critical();
 
     public static final ConfigKey<String> TOKEN_SECRET = key(
             "delegation.token.secret.key",

@@ -23,12 +23,12 @@ public final class TlsKeys {
                     "JKS",
                     STORE,
                     "Of the file in ssl.keystore.location. PEM: the private key, then its certificate and those that signed it.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> KEYSTORE = ofString(
                     "ssl.keystore.location",
                     "",
                     "The file with this node's key and certificate. Exchanged, it takes effect within ten seconds.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> KEYSTORE_PASSWORD =
             password("ssl.keystore.password", "Of the file in ssl.keystore.location.");
     public static final ConfigKey<String> KEY_PASSWORD =
@@ -39,12 +39,12 @@ public final class TlsKeys {
             password("ssl.keystore.key", "The private key itself, in PEM, instead of a file.");
     public static final ConfigKey<String> TRUSTSTORE_TYPE = key(
                     "ssl.truststore.type", ConfigType.STRING, "JKS", STORE, "Of the file in ssl.truststore.location.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> TRUSTSTORE = ofString(
                     "ssl.truststore.location",
                     "",
                     "The file with the certificates that sign those of clients and other brokers; nothing: whoever the JDK trusts.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> TRUSTSTORE_PASSWORD =
             password("ssl.truststore.password", "Of the file in ssl.truststore.location.");
     public static final ConfigKey<String> TRUSTSTORE_CERTIFICATES =
@@ -55,33 +55,33 @@ public final class TlsKeys {
                     "none",
                     ValueRule.oneOf("required", "requested", "none"),
                     "Whether clients present a certificate. On an SSL listener it gives their principal. A SASL_SSL listener uses only the listener-prefixed key, and an SSL controller listener always requires a certificate.")
-            .vital();
+            .critical();
     public static final ConfigKey<List<String>> PROTOCOLS = key(
                     "ssl.enabled.protocols",
                     ConfigType.LIST,
                     "TLSv1.2,TLSv1.3",
                     ValueRule.list(),
                     "Versions of TLS. Older ones are passed over.")
-            .vital();
+            .critical();
     public static final ConfigKey<List<String>> CIPHER_SUITES = key(
                     "ssl.cipher.suites",
                     ConfigType.LIST,
                     "",
                     ValueRule.list(),
                     "The only cipher suites that are agreed on, by the JDK's names; nothing: the TLS library's defaults. A version of TLS for which none is named is not spoken.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> PRINCIPAL_RULES = ofString(
                     "ssl.principal.mapping.rules",
                     "DEFAULT",
                     "How a certificate's name becomes a user's: RULE:PATTERN/NAME/, with U or L for upper or lower case behind it; DEFAULT is the whole name. The first that fits counts.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> ENDPOINT_CHECK = key(
                     "ssl.endpoint.identification.algorithm",
                     ConfigType.STRING,
                     "https",
                     ValueRule.oneOf("https", ""),
                     "Whether a broker makes sure that another one's certificate is for the host that it reaches.")
-            .vital();
+            .critical();
 
     public static final ConfigKey<String> CONTEXT_PROTOCOL = key(
                     "ssl.protocol",
@@ -89,47 +89,47 @@ public final class TlsKeys {
                     "TLSv1.3",
                     ValueRule.oneOf("TLSv1.3", "TLSv1.2", "TLS", "SSL"),
                     "TLSv1.2 limits this node's outgoing connections to that version. Listeners follow ssl.enabled.protocols.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> PROVIDER = key(
                     "ssl.provider",
                     ConfigType.STRING,
                     "",
                     ValueRule.oneOf("SunJSSE", ""),
                     "SunJSSE selects the JDK's TLS instead of BoringSSL. Other providers are refused.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> KEY_MANAGER = key(
                     "ssl.keymanager.algorithm",
                     ConfigType.STRING,
                     "SunX509",
                     ValueRule.oneOf("SunX509", "NewSunX509", "PKIX"),
                     "Each value selects the first private key of the keystore.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> TRUST_MANAGER = key(
                     "ssl.trustmanager.algorithm",
                     ConfigType.STRING,
                     "PKIX",
                     ValueRule.oneOf("PKIX", "SunPKIX", "X509", "X.509", "SunX509"),
                     "The JDK algorithm that validates the certificates of peers.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> SECURE_RANDOM = ofString(
                     "ssl.secure.random.implementation",
                     "",
                     "The JDK's SecureRandom algorithm for handshakes. Setting it selects the JDK's TLS instead of BoringSSL.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> ENGINE_FACTORY = key(
                     "ssl.engine.factory.class",
                     ConfigType.STRING,
                     "",
                     ValueRule.oneOf("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory", ""),
                     "Only Apache Kafka's default is accepted; it stands for the built-in TLS.")
-            .vital();
+            .critical();
     public static final ConfigKey<String> SECURITY_PROVIDERS = key(
                     "security.providers",
                     ConfigType.STRING,
                     "",
                     new ValueRule<>("nothing", TlsKeys::noProviders, text -> text),
                     "Must be empty: security providers are not loaded from the configuration.")
-            .vital();
+            .critical();
     public static final ConfigKey<Boolean> ALLOW_DN_CHANGES = ofBoolean(
             "ssl.allow.dn.changes",
             false,
@@ -208,6 +208,6 @@ public final class TlsKeys {
     }
 
     private static ConfigKey<String> password(String name, String doc) {
-        return key(name, ConfigType.PASSWORD, "", ValueRule.text(), doc).vital();
+        return key(name, ConfigType.PASSWORD, "", ValueRule.text(), doc).critical();
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe: reads images, which never change.
  */
 public final class TopicConfigs {
-    private final Map<String, String> fixed;
+    private final Map<String, String> staticConfigs;
     private final @Nullable ConfigResource broker;
 
     /**
@@ -30,26 +30,26 @@ public final class TopicConfigs {
      */
     public record Candidate(String name, String text, ConfigSource source, boolean usable) {}
 
-    private TopicConfigs(Map<String, String> fixed, @Nullable ConfigResource broker) {
-        this.fixed = fixed;
+    private TopicConfigs(Map<String, String> staticConfigs, @Nullable ConfigResource broker) {
+        this.staticConfigs = staticConfigs;
         this.broker = broker;
     }
 
     /**
-     * @param fixed what {@code server.properties} says
+     * @param staticConfigs what {@code server.properties} says
      */
-    public static TopicConfigs ofBroker(Map<String, String> fixed, int brokerId) {
-        return new TopicConfigs(fixed, ConfigResource.broker(brokerId));
+    public static TopicConfigs ofBroker(Map<String, String> staticConfigs, int brokerId) {
+        return new TopicConfigs(staticConfigs, ConfigResource.broker(brokerId));
     }
 
     /** As controllers go by them, who know no single broker's. */
-    public static TopicConfigs ofController(Map<String, String> fixed) {
-        return new TopicConfigs(fixed, null);
+    public static TopicConfigs ofController(Map<String, String> staticConfigs) {
+        return new TopicConfigs(staticConfigs, null);
     }
 
     /** What {@code key} means for {@code topic} as of {@code image}. */
     public <T> T effective(ClusterImage image, String topic, ResourceKey<T> key) {
-        return key.key().parse(inForce(image, topic, key).text());
+        return key.key().parse(effectiveCandidate(image, topic, key).text());
     }
 
     /** The size at which segments of {@code topic} are closed. */
@@ -60,33 +60,33 @@ public final class TopicConfigs {
     }
 
     /** Where that comes from. */
-    public Candidate inForce(ClusterImage image, String topic, ResourceKey<?> key) {
+    public Candidate effectiveCandidate(ClusterImage image, String topic, ResourceKey<?> key) {
         return usable(image, topic, key).orElseThrow();
     }
 
     private Optional<Candidate> usable(ClusterImage image, String topic, ResourceKey<?> key) {
-        return places(image, ConfigResource.topic(topic), key)
+        return resolve(image, ConfigResource.topic(topic), key)
                 .filter(Candidate::usable)
                 .findFirst();
     }
 
     /** Every place that gives {@code key} a value for {@code resource}, the telling first. */
     public List<Candidate> candidates(ClusterImage image, ConfigResource resource, ResourceKey<?> key) {
-        return places(image, resource, key).toList();
+        return resolve(image, resource, key).toList();
     }
 
     /** All declared broker keys, and those with a listener prefix that are set for this broker. */
     public Map<String, ConfigKey<?>> brokerKeys(ClusterImage image) {
         Map<String, ConfigKey<?>> keys = new TreeMap<>(BrokerKeys.all());
-        Stream.concat(Stream.of(fixed), dynamicPlaces().stream().map(image::configsOf))
-                .flatMap(place -> place.keySet().stream())
+        Stream.concat(Stream.of(staticConfigs), dynamicSources().stream().map(image::configsOf))
+                .flatMap(layer -> layer.keySet().stream())
                 .forEach(name -> keys.computeIfAbsent(name, BrokerKeys::find));
         return keys;
     }
 
     /** Whether {@code delta} may change what a key means for this broker. */
     public boolean changedForThisBroker(ImageDelta delta) {
-        return dynamicPlaces().stream().anyMatch(delta.configs()::contains);
+        return dynamicSources().stream().anyMatch(delta.configs()::contains);
     }
 
     /** What {@code key} means for this broker as of {@code image}. */
@@ -105,56 +105,56 @@ public final class TopicConfigs {
      */
     public List<Candidate> candidates(ClusterImage image, ConfigKey<?> key) {
         List<Candidate> found = new ArrayList<>(2);
-        for (ConfigResource place : dynamicPlaces()) {
-            add(found, key, image.configsOf(place).get(key.name()), source(place), !key.readOnly());
+        for (ConfigResource layer : dynamicSources()) {
+            add(found, key, image.configsOf(layer).get(key.name()), source(layer), !key.readOnly());
         }
-        add(found, key, fixed.get(key.name()), ConfigSource.STATIC_BROKER, true);
+        add(found, key, staticConfigs.get(key.name()), ConfigSource.STATIC_BROKER, true);
         add(found, key, key.defaultText(), ConfigSource.DEFAULT, true);
         return found;
     }
 
     private static void add(
-            List<Candidate> found, ConfigKey<?> key, @Nullable String text, ConfigSource source, boolean heeded) {
+            List<Candidate> found, ConfigKey<?> key, @Nullable String text, ConfigSource source, boolean applies) {
         if (text != null) {
             found.add(new Candidate(
-                    key.name(), text, source, heeded && key.problem(text).isEmpty()));
+                    key.name(), text, source, applies && key.problem(text).isEmpty()));
         }
     }
 
-    private ConfigSource source(ConfigResource place) {
-        return place.equals(broker) ? ConfigSource.DYNAMIC_BROKER : ConfigSource.DYNAMIC_DEFAULT_BROKER;
+    private ConfigSource source(ConfigResource layer) {
+        return layer.equals(broker) ? ConfigSource.DYNAMIC_BROKER : ConfigSource.DYNAMIC_DEFAULT_BROKER;
     }
 
-    private List<ConfigResource> dynamicPlaces() {
+    private List<ConfigResource> dynamicSources() {
         return broker == null
                 ? List.of(ConfigResource.brokerDefault())
                 : List.of(broker, ConfigResource.brokerDefault());
     }
 
     /** Looked at one after the other, as far as somebody asks. */
-    private Stream<Candidate> places(ClusterImage image, ConfigResource resource, ResourceKey<?> key) {
-        ConfigSource itself = ConfigSource.ofOwn(resource.type());
+    private Stream<Candidate> resolve(ClusterImage image, ConfigResource resource, ResourceKey<?> key) {
+        ConfigSource ownSource = ConfigSource.ofOwn(resource.type());
         Stream<Candidate> own = Stream.ofNullable(image.configsOf(resource).get(key.name()))
-                .map(text -> Texts.bare(text))
-                .map(text -> candidate(key, key.name(), text, itself));
+                .map(text -> ConfigText.trim(text))
+                .map(text -> candidate(key, key.name(), text, ownSource));
         Stream<Candidate> dynamic =
-                dynamicPlaces().stream().flatMap(place -> synonyms(image.configsOf(place), key, source(place)));
-        Stream<Candidate> still = Stream.concat(
-                synonyms(fixed, key, ConfigSource.STATIC_BROKER),
+                dynamicSources().stream().flatMap(layer -> synonyms(image.configsOf(layer), key, source(layer)));
+        Stream<Candidate> staticAndDefault = Stream.concat(
+                synonyms(staticConfigs, key, ConfigSource.STATIC_BROKER),
                 Stream.ofNullable(key.key().defaultText())
                         .map(text -> candidate(key, key.defaultName(), text, ConfigSource.DEFAULT)));
-        return Stream.concat(own, Stream.concat(dynamic, still));
+        return Stream.concat(own, Stream.concat(dynamic, staticAndDefault));
     }
 
     /** What the broker keys behind {@code key} say in one place. */
-    private static Stream<Candidate> synonyms(Map<String, String> place, ResourceKey<?> key, ConfigSource source) {
+    private static Stream<Candidate> synonyms(Map<String, String> layer, ResourceKey<?> key, ConfigSource source) {
         return key.synonyms().stream()
-                .filter(synonym -> place.containsKey(synonym.key().name()))
+                .filter(synonym -> layer.containsKey(synonym.key().name()))
                 .map(synonym -> candidate(
                         key,
                         synonym.key().name(),
                         synonym.convert(
-                                Objects.requireNonNull(place.get(synonym.key().name()))),
+                                Objects.requireNonNull(layer.get(synonym.key().name()))),
                         source));
     }
 

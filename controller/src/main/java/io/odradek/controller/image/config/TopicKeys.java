@@ -14,31 +14,31 @@ public final class TopicKeys {
     private static final long HOUR_MS = 3_600_000;
     private static final Map<String, ResourceKey<?>> BY_NAME = new TreeMap<>();
 
-    public static final ResourceKey<Integer> SEGMENT_BYTES = same("segment.bytes", LogKeys.SEGMENT_BYTES);
+    public static final ResourceKey<Integer> SEGMENT_BYTES = withSynonym("segment.bytes", LogKeys.SEGMENT_BYTES);
     public static final ResourceKey<Long> SEGMENT_MS = add(new ResourceKey<>(
             LogKeys.ROLL_MS.named("segment.ms").byDefault("604800000"),
             List.of(new Synonym(LogKeys.ROLL_MS, 1), new Synonym(LogKeys.ROLL_HOURS, HOUR_MS))));
     public static final ResourceKey<Long> SEGMENT_JITTER_MS = add(new ResourceKey<>(
             LogKeys.ROLL_JITTER_MS.named("segment.jitter.ms").byDefault("0"),
             List.of(new Synonym(LogKeys.ROLL_JITTER_MS, 1), new Synonym(LogKeys.ROLL_JITTER_HOURS, HOUR_MS))));
-    public static final ResourceKey<Integer> INDEX_BYTES = same("segment.index.bytes", LogKeys.INDEX_BYTES);
+    public static final ResourceKey<Integer> INDEX_BYTES = withSynonym("segment.index.bytes", LogKeys.INDEX_BYTES);
     public static final ResourceKey<Integer> INDEX_INTERVAL_BYTES =
-            same("index.interval.bytes", LogKeys.INDEX_INTERVAL_BYTES);
-    public static final ResourceKey<Integer> MESSAGE_BYTES = same("max.message.bytes", LogKeys.MESSAGE_BYTES);
+            withSynonym("index.interval.bytes", LogKeys.INDEX_INTERVAL_BYTES);
+    public static final ResourceKey<Integer> MESSAGE_BYTES = withSynonym("max.message.bytes", LogKeys.MESSAGE_BYTES);
     public static final ResourceKey<Integer> DECOMPRESSED_BYTES =
-            same("max.decompressed.message.bytes", LogKeys.DECOMPRESSED_BYTES);
-    public static final ResourceKey<String> TIMESTAMP_TYPE = same("message.timestamp.type", LogKeys.TIMESTAMP_TYPE);
+            withSynonym("max.decompressed.message.bytes", LogKeys.DECOMPRESSED_BYTES);
+    public static final ResourceKey<String> TIMESTAMP_TYPE = withSynonym("message.timestamp.type", LogKeys.TIMESTAMP_TYPE);
     public static final ResourceKey<Long> TIMESTAMP_BEFORE_MAX_MS =
-            same("message.timestamp.before.max.ms", LogKeys.TIMESTAMP_BEFORE_MAX_MS);
+            withSynonym("message.timestamp.before.max.ms", LogKeys.TIMESTAMP_BEFORE_MAX_MS);
     public static final ResourceKey<Long> TIMESTAMP_AFTER_MAX_MS =
-            same("message.timestamp.after.max.ms", LogKeys.TIMESTAMP_AFTER_MAX_MS);
-    public static final ResourceKey<String> COMPRESSION_TYPE = same("compression.type", LogKeys.COMPRESSION_TYPE);
-    public static final ResourceKey<List<String>> CLEANUP_POLICY = same("cleanup.policy", LogKeys.CLEANUP_POLICY);
-    public static final ResourceKey<Integer> MIN_INSYNC = same("min.insync.replicas", ReplicationKeys.MIN_INSYNC);
+            withSynonym("message.timestamp.after.max.ms", LogKeys.TIMESTAMP_AFTER_MAX_MS);
+    public static final ResourceKey<String> COMPRESSION_TYPE = withSynonym("compression.type", LogKeys.COMPRESSION_TYPE);
+    public static final ResourceKey<List<String>> CLEANUP_POLICY = withSynonym("cleanup.policy", LogKeys.CLEANUP_POLICY);
+    public static final ResourceKey<Integer> MIN_INSYNC = withSynonym("min.insync.replicas", ReplicationKeys.MIN_INSYNC);
     public static final ResourceKey<Boolean> UNCLEAN_ELECTION =
-            same("unclean.leader.election.enable", ReplicationKeys.UNCLEAN_ELECTION);
+            withSynonym("unclean.leader.election.enable", ReplicationKeys.UNCLEAN_ELECTION);
     public static final ResourceKey<Long> DELETE_DELAY_MS =
-            same("file.delete.delay.ms", LogKeys.SEGMENT_DELETE_DELAY_MS);
+            withSynonym("file.delete.delay.ms", LogKeys.SEGMENT_DELETE_DELAY_MS);
     public static final ResourceKey<Long> RETENTION_MS = add(new ResourceKey<>(
             ConfigKey.ofLong("retention.ms", 604_800_000, -1, LogKeys.RETENTION_MS.doc())
                     .dynamic(),
@@ -46,16 +46,16 @@ public final class TopicKeys {
                     new Synonym(LogKeys.RETENTION_MS, 1),
                     new Synonym(LogKeys.RETENTION_MINUTES, 60_000),
                     new Synonym(LogKeys.RETENTION_HOURS, HOUR_MS))));
-    public static final ResourceKey<Long> RETENTION_BYTES = same("retention.bytes", LogKeys.RETENTION_BYTES);
+    public static final ResourceKey<Long> RETENTION_BYTES = withSynonym("retention.bytes", LogKeys.RETENTION_BYTES);
     public static final ResourceKey<Long> DELETE_RETENTION_MS =
-            same("delete.retention.ms", CleanerKeys.DELETE_RETENTION_MS);
-    public static final ResourceKey<Long> COMPACTION_LAG_MIN_MS = same("min.compaction.lag.ms", CleanerKeys.MIN_LAG_MS);
-    public static final ResourceKey<Long> COMPACTION_LAG_MAX_MS = same("max.compaction.lag.ms", CleanerKeys.MAX_LAG_MS);
-    public static final ResourceKey<Double> DIRTY_RATIO_MIN = same("min.cleanable.dirty.ratio", CleanerKeys.MIN_RATIO);
+            withSynonym("delete.retention.ms", CleanerKeys.DELETE_RETENTION_MS);
+    public static final ResourceKey<Long> COMPACTION_LAG_MIN_MS = withSynonym("min.compaction.lag.ms", CleanerKeys.MIN_LAG_MS);
+    public static final ResourceKey<Long> COMPACTION_LAG_MAX_MS = withSynonym("max.compaction.lag.ms", CleanerKeys.MAX_LAG_MS);
+    public static final ResourceKey<Double> DIRTY_RATIO_MIN = withSynonym("min.cleanable.dirty.ratio", CleanerKeys.MIN_RATIO);
 
-    public static final ResourceKey<Integer> GZIP_LEVEL = same("compression.gzip.level", LogKeys.GZIP_LEVEL);
-    public static final ResourceKey<Integer> LZ4_LEVEL = same("compression.lz4.level", LogKeys.LZ4_LEVEL);
-    public static final ResourceKey<Integer> ZSTD_LEVEL = same("compression.zstd.level", LogKeys.ZSTD_LEVEL);
+    public static final ResourceKey<Integer> GZIP_LEVEL = withSynonym("compression.gzip.level", LogKeys.GZIP_LEVEL);
+    public static final ResourceKey<Integer> LZ4_LEVEL = withSynonym("compression.lz4.level", LogKeys.LZ4_LEVEL);
+    public static final ResourceKey<Integer> ZSTD_LEVEL = withSynonym("compression.zstd.level", LogKeys.ZSTD_LEVEL);
 
     public static final ResourceKey<List<String>> LEADER_THROTTLED = throttled(
             "leader.replication.throttled.replicas",
@@ -64,44 +64,44 @@ public final class TopicKeys {
             "follower.replication.throttled.replicas",
             "Replicas under follower.replication.throttled.rate of their brokers,");
 
-    public static final ResourceKey<Boolean> TAKES_DEAD_LETTERS = add(ResourceKey.alone(ConfigKey.ofBoolean(
+    public static final ResourceKey<Boolean> DEAD_LETTER_QUEUE_ENABLE = add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(
             "errors.deadletterqueue.group.enable",
             false,
             "Whether share groups may write their dead letters to this topic.")));
 
-    public static final ResourceKey<Long> DELIVERY_DELAY_MS = add(ResourceKey.alone(ConfigKey.key(
+    public static final ResourceKey<Long> DELIVERY_DELAY_MS = add(ResourceKey.withoutSynonym(ConfigKey.key(
                     "delivery.delay.ms",
                     ConfigType.LONG,
                     "0",
                     ValueRule.integer64(0, Long.MAX_VALUE),
                     "How long after its append consumers see a record. Above 0, records are stamped with their append"
                             + " time, whatever message.timestamp.type says.")
-            .with(Trait.OWN)));
+            .with(Trait.ODRADEK_ONLY)));
 
-    public static final ResourceKey<Long> DELIVERY_TIME_MAX_MS = add(ResourceKey.alone(ConfigKey.key(
+    public static final ResourceKey<Long> DELIVERY_TIME_MAX_MS = add(ResourceKey.withoutSynonym(ConfigKey.key(
                     "delivery.time.max.ms",
                     ConfigType.LONG,
                     "604800000",
                     ValueRule.integer64(0, Long.MAX_VALUE),
                     "The longest time by which a record's delivery.time header postpones retention.ms and compaction; 0: they ignore the header.")
-            .with(Trait.OWN)));
+            .with(Trait.ODRADEK_ONLY)));
 
-    public static final ResourceKey<Boolean> REMOTE_STORAGE = off("remote.storage.enable");
+    public static final ResourceKey<Boolean> REMOTE_STORAGE = tieredStorageFlag("remote.storage.enable");
     public static final ResourceKey<Long> LOCAL_RETENTION_BYTES =
-            same("local.retention.bytes", InertKeys.LOCAL_RETENTION_BYTES);
-    public static final ResourceKey<Long> LOCAL_RETENTION_MS = same("local.retention.ms", InertKeys.LOCAL_RETENTION_MS);
+            withSynonym("local.retention.bytes", InertKeys.LOCAL_RETENTION_BYTES);
+    public static final ResourceKey<Long> LOCAL_RETENTION_MS = withSynonym("local.retention.ms", InertKeys.LOCAL_RETENTION_MS);
 
-    public static final ResourceKey<Long> FLUSH_MESSAGES = same("flush.messages", LogKeys.FLUSH_MESSAGES);
+    public static final ResourceKey<Long> FLUSH_MESSAGES = withSynonym("flush.messages", LogKeys.FLUSH_MESSAGES);
     public static final ResourceKey<Long> FLUSH_MS = add(new ResourceKey<>(
             LogKeys.FLUSH_MS.named("flush.ms").byDefault("9223372036854775807"),
             List.of(new Synonym(LogKeys.FLUSH_MS, 1))));
 
     static {
-        same("preallocate", LogKeys.PREALLOCATE);
-        off("remote.log.copy.disable");
-        off("remote.log.delete.on.disable");
-        same("remote.copy.lag.bytes", InertKeys.COPY_LAG_BYTES);
-        same("remote.copy.lag.ms", InertKeys.COPY_LAG_MS);
+        withSynonym("preallocate", LogKeys.PREALLOCATE);
+        tieredStorageFlag("remote.log.copy.disable");
+        tieredStorageFlag("remote.log.delete.on.disable");
+        withSynonym("remote.copy.lag.bytes", InertKeys.COPY_LAG_BYTES);
+        withSynonym("remote.copy.lag.ms", InertKeys.COPY_LAG_MS);
     }
 
     /** All of them, by name. */
@@ -109,12 +109,12 @@ public final class TopicKeys {
         return Collections.unmodifiableMap(BY_NAME);
     }
 
-    private static <T> ResourceKey<T> same(String name, ConfigKey<T> broker) {
-        return add(ResourceKey.same(name, broker));
+    private static <T> ResourceKey<T> withSynonym(String name, ConfigKey<T> broker) {
+        return add(ResourceKey.withSynonym(name, broker));
     }
 
     private static ResourceKey<List<String>> throttled(String name, String doc) {
-        return add(ResourceKey.alone(ConfigKey.key(
+        return add(ResourceKey.withoutSynonym(ConfigKey.key(
                 name,
                 ConfigType.LIST,
                 "",
@@ -123,7 +123,7 @@ public final class TopicKeys {
     }
 
     /** A segment as small as tests want it, in place of segment.bytes. */
-    public static final ResourceKey<Integer> INTERNAL_SEGMENT_BYTES = add(ResourceKey.alone(ConfigKey.key(
+    public static final ResourceKey<Integer> INTERNAL_SEGMENT_BYTES = add(ResourceKey.withoutSynonym(ConfigKey.key(
                     "internal.segment.bytes",
                     ConfigType.INT,
                     null,
@@ -131,8 +131,8 @@ public final class TopicKeys {
                     "For tests: segment.bytes, as small as you like.")
             .with(Trait.INTERNAL)));
 
-    private static ResourceKey<Boolean> off(String name) {
-        return add(ResourceKey.alone(
+    private static ResourceKey<Boolean> tieredStorageFlag(String name) {
+        return add(ResourceKey.withoutSynonym(
                 ConfigKey.ofBoolean(name, false, InertKeys.NO_TIERED_STORAGE).withoutEffect()));
     }
 

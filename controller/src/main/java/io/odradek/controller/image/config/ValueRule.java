@@ -130,12 +130,12 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
         String wider = range + ", or " + text;
         return new ValueRule<>(
                 wider,
-                given -> {
-                    if (given.equals(text)) {
+                input -> {
+                    if (input.equals(text)) {
                         return special;
                     }
                     try {
-                        return reader.apply(given);
+                        return reader.apply(input);
                     } catch (IllegalArgumentException e) {
                         throw mustBe(wider);
                     }
@@ -169,10 +169,10 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
 
     /** The parts of a list, also of one in brackets. */
     public static List<String> parts(String text) {
-        String list = Texts.bare(text);
+        String list = ConfigText.trim(text);
         boolean brackets = list.startsWith("[") && list.endsWith("]");
         return Stream.of((brackets ? list.substring(1, list.length() - 1) : list).split(","))
-                .map(Texts::bare)
+                .map(ConfigText::trim)
                 .filter(s -> !s.isEmpty())
                 .toList();
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * What was taken, as the time until which it lasts. Whoever took nothing for all windows may take as much
  * as they allow at once. Without locks.
  */
-final class TokenBucket implements Account {
+final class TokenBucket implements QuotaTracker {
     private static final double NANOS = 1e9;
 
     private final long windowsNanos;
@@ -21,15 +21,15 @@ final class TokenBucket implements Account {
     }
 
     @Override
-    public long take(double amount, double perSecond, long nowNanos) {
-        long lasts = (long) Math.min(amount / perSecond * NANOS, WAIT_MAX_NANOS);
+    public long record(double amount, double perSecond, long nowNanos) {
+        long costNanos = (long) Math.min(amount / perSecond * NANOS, MAX_THROTTLE_NANOS);
         long begin = nowNanos - windowsNanos;
-        long after = until.updateAndGet(before -> (before - begin > 0 ? before : begin) + lasts);
+        long after = until.updateAndGet(before -> (before - begin > 0 ? before : begin) + costNanos);
         return Math.max(0, after - nowNanos);
     }
 
     @Override
-    public boolean isNew(long nowNanos) {
+    public boolean isIdle(long nowNanos) {
         return until.get() - (nowNanos - windowsNanos) <= 0;
     }
 }

@@ -22,37 +22,37 @@ final class ConfigKeyTest {
     }
 
     @Test
-    void everyKeyIsToldOfAndItsDefaultIsWrittenTheOneWay() {
+    void everyKeyIsDocumentedAndHasACanonicalDefault() {
         assertTrue(all().count() > 150);
         all().forEach(key -> {
             assertFalse(key.doc().isBlank(), key.name());
             assertFalse(key.rule().range().isBlank(), key.name());
             String text = key.defaultText();
             if (text != null) {
-                assertEquals(text, key.normal(text), key.name());
+                assertEquals(text, key.normalize(text), key.name());
             }
         });
     }
 
     @Test
-    void aListMayStandInBrackets() {
+    void aListMayBeInBrackets() {
         ConfigKey<?> cleanup = TopicKeys.CLEANUP_POLICY.key();
-        assertEquals("compact,delete", cleanup.normal(" [compact, delete] "));
-        assertEquals("delete", cleanup.normal("[delete]"));
+        assertEquals("compact,delete", cleanup.normalize(" [compact, delete] "));
+        assertEquals("delete", cleanup.normalize("[delete]"));
         assertTrue(cleanup.problem("[compact").isPresent());
-        assertEquals("PLAINTEXT://[::1]:9092", NetKeys.LISTENERS.normal("PLAINTEXT://[::1]:9092"));
+        assertEquals("PLAINTEXT://[::1]:9092", NetKeys.LISTENERS.normalize("PLAINTEXT://[::1]:9092"));
     }
 
     /** What is written down is read again as the same, by whoever reads it. */
     @Test
-    void whatIsWrittenIsTakenAgain() {
+    void normalizedValuesRoundTrip() {
         for (String text :
                 new String[] {"7", " 42\u0001", "TRUE", "a, b ,,c", "0:1,*", "0.50", "gzip", "\u00a0x\ufeff", ""}) {
             all().forEach(key -> {
                 if (key.problem(text).isEmpty()) {
-                    String normal = key.normal(text);
+                    String normal = key.normalize(text);
                     assertEquals(Optional.empty(), key.problem(normal), key.name());
-                    assertEquals(normal, key.normal(normal), key.name());
+                    assertEquals(normal, key.normalize(normal), key.name());
                 }
             });
         }
@@ -71,13 +71,13 @@ final class ConfigKeyTest {
                 "unclean.leader.election.enable|True|true",
                 "min.cleanable.dirty.ratio|.50|0.5",
             })
-    void whatPeopleTypeIsWrittenClean(String name, String typed, String clean) {
+    void userInputIsNormalized(String name, String input, String normalized) {
         ResourceKey<?> key = TopicKeys.all().get(name);
-        assertEquals(clean, key == null ? "no such key" : key.key().normal(typed));
+        assertEquals(normalized, key == null ? "no such key" : key.key().normalize(input));
     }
 
     @Test
-    void aRefusalNamesKeyTextAndRuleOnOneLine() {
+    void anErrorNamesKeyValueAndRuleOnOneLine() {
         String message = String.valueOf(
                 assertThrows(ConfigException.class, () -> ReplicationKeys.NUM_PARTITIONS.parse("a\nb\u202e"))
                         .getMessage());
@@ -87,17 +87,17 @@ final class ConfigKeyTest {
     }
 
     @Test
-    void aValueThatCannotBeUsedIsTheDefault() {
+    void anInvalidValueFallsBackToTheDefault() {
         assertEquals(1, ReplicationKeys.NUM_PARTITIONS.in(Map.of("num.partitions", "x")));
         assertEquals(6, ReplicationKeys.NUM_PARTITIONS.in(Map.of("num.partitions", "6 ")));
-        assertTrue(NodeKeys.NODE_ID.is(Trait.VITAL));
+        assertTrue(NodeKeys.NODE_ID.is(Trait.CRITICAL));
     }
 
     /** Apache Kafka refuses a user without a type; what else could it be. */
     @Test
-    void superUsersAreUsersUnlessSomethingElseIsSaid() {
+    void superUsersDefaultToThePrincipalTypeUser() {
         assertEquals(List.of("User:admin", "User:CN=a,O=b"), SecurityKeys.SUPER_USERS.parse(" admin; User:CN=a,O=b ;"));
-        assertEquals("User:admin", SecurityKeys.SUPER_USERS.normal("admin"));
+        assertEquals("User:admin", SecurityKeys.SUPER_USERS.normalize("admin"));
         assertEquals(List.of(), SecurityKeys.SUPER_USERS.parse(""));
     }
 

@@ -34,11 +34,11 @@ final class ConfigReference {
         StringBuilder page = new StringBuilder(HEAD);
         page.append("\n## Topics\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
         page.append(ofResources(TopicKeys.all().values()));
-        BrokerKeys.chapters()
+        BrokerKeys.sections()
                 .forEach((title, keys) -> page.append("\n## ").append(title).append(table(keys)));
         page.append(
                 "\n## One group (`kafka-configs.sh --group ID`)\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
-        page.append(ofResources(GroupOwnKeys.all().values()));
+        page.append(ofResources(PerGroupKeys.all().values()));
         page.append(
                 "\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
         page.append(ofResources(ClientMetricsKeys.all().values()));
@@ -91,7 +91,7 @@ final class ConfigReference {
                                 key.synonyms().stream()
                                         .map(synonym -> "`" + synonym.key().name() + "`")
                                         .collect(Collectors.joining(", ")),
-                                key.key().meaning()))
+                                key.key().description()))
                 .collect(Collectors.joining());
     }
 
@@ -101,7 +101,7 @@ final class ConfigReference {
                         .map(key -> "| `%s`%s | %s | %s | %s | %s |\n"
                                 .formatted(
                                         key.name(),
-                                        key.is(Trait.VITAL)
+                                        key.is(Trait.CRITICAL)
                                                         || SecurityKeyRules.baseOf(key.name())
                                                                 .isPresent()
                                                 ? " !"
@@ -109,7 +109,7 @@ final class ConfigReference {
                                         value(key),
                                         byDefault(key),
                                         when(key),
-                                        key.meaning()))
+                                        key.description()))
                         .collect(Collectors.joining());
     }
 
@@ -123,7 +123,7 @@ final class ConfigReference {
 
     private static String byDefault(ConfigKey<?> key) {
         @Nullable String text = key.defaultText();
-        if (key.is(Trait.DEFAULT_BY_COMPUTER) || text == null) {
+        if (key.is(Trait.MACHINE_DEPENDENT_DEFAULT) || text == null) {
             return "";
         }
         return text.isEmpty() ? "nothing" : "`" + text + "`";
@@ -145,7 +145,7 @@ final class ConfigReference {
                 .forEach(key -> add(list, "topics", key));
         Map<String, ConfigKey<?>> brokers = BrokerKeys.all();
         brokers.values().stream().filter(key -> !key.readOnly()).forEach(key -> add(list, "brokers", key));
-        GroupOwnKeys.all().values().forEach(key -> add(list, "groups", key.key()));
+        PerGroupKeys.all().values().forEach(key -> add(list, "groups", key.key()));
         ClientMetricsKeys.all().values().forEach(key -> add(list, "client-metrics", key.key()));
         return list.toString();
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class ConfigReferenceTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    private static void isOrBecomes(String file, String text) throws IOException {
+    private static void assertOrRewrite(String file, String text) throws IOException {
         Path path = ROOT.resolve(file);
         if (Boolean.getBoolean("reference.write")) {
             Files.createDirectories(path.resolveSibling(""));
@@ -29,8 +29,8 @@ final class ConfigReferenceTest {
     /** What is declared but not listed would be refused as unknown. */
     @Test
     void everyDeclaredKeyIsListed() throws IllegalAccessException {
-        List<String> forgotten = new ArrayList<>();
-        for (Class<?> chapter : List.of(
+        List<String> unlisted = new ArrayList<>();
+        for (Class<?> keyClass : List.of(
                 NodeKeys.class,
                 NetKeys.class,
                 SecurityKeys.class,
@@ -38,27 +38,27 @@ final class ConfigReferenceTest {
                 CleanerKeys.class,
                 ReplicationKeys.class,
                 GroupKeys.class)) {
-            for (Field field : chapter.getDeclaredFields()) {
+            for (Field field : keyClass.getDeclaredFields()) {
                 if (field.getType() == ConfigKey.class
                         && !BrokerKeys.all().containsKey(((ConfigKey<?>) field.get(null)).name())) {
-                    forgotten.add(chapter.getSimpleName() + "." + field.getName());
+                    unlisted.add(keyClass.getSimpleName() + "." + field.getName());
                 }
             }
         }
-        assertEquals(List.of(), forgotten);
+        assertEquals(List.of(), unlisted);
     }
 
     @Test
     void thePageHasEveryKeyAsItIsDeclared() throws IOException {
         // The last section is not generated: ConfigDefinitionsIT checks it against Apache Kafka's jars.
         String page = Files.readString(ROOT.resolve("docs/configuration.md"));
-        isOrBecomes(
+        assertOrRewrite(
                 "docs/configuration.md",
                 ConfigReference.page() + page.substring(page.indexOf("## Differences from Apache Kafka")));
     }
 
     @Test
-    void theCommandsHelpHasThem() throws IOException {
-        isOrBecomes("tools/src/main/resources/io/odradek/tools/configs/config-keys.txt", ConfigReference.list());
+    void theCommandHelpListsTheKeys() throws IOException {
+        assertOrRewrite("tools/src/main/resources/io/odradek/tools/configs/config-keys.txt", ConfigReference.list());
     }
 }

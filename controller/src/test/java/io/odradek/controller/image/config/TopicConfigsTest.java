@@ -17,7 +17,7 @@ final class TopicConfigsTest {
     }
 
     @Test
-    void theNearestValueCounts() {
+    void theMostSpecificValueWins() {
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of("log.segment.bytes", "2000000"), 1);
         ClusterImage image = ClusterImage.EMPTY;
         assertEquals(2_000_000, configs.effective(image, "t", TopicKeys.SEGMENT_BYTES));
@@ -56,7 +56,7 @@ final class TopicConfigsTest {
     }
 
     @Test
-    void whatCannotBeUsedCountsAsAbsentAndIsTold() {
+    void anInvalidValueCountsAsAbsentAndIsReported() {
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of("log.roll.hours", "0"), 1);
         ClusterImage image = with(ClusterImage.EMPTY, ConfigResource.topic("t"), "segment.ms", "soon");
         assertEquals(604_800_000L, configs.effective(image, "t", TopicKeys.SEGMENT_MS));
@@ -70,7 +70,7 @@ final class TopicConfigsTest {
     }
 
     @Test
-    void aRunningBrokerFollowsOnlyWhatItSaysItFollows() {
+    void dynamicValuesApplyOnlyToDynamicKeys() {
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of("num.io.threads", "3"), 1);
         ClusterImage image = ClusterImage.EMPTY;
         assertEquals(3, configs.ofThisBroker(image, NetKeys.IO_THREADS));

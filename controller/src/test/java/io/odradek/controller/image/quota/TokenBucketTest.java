@@ -15,22 +15,22 @@ final class TokenBucketTest {
     /** The clock may begin anywhere, and pass from its largest value to its smallest. */
     @ParameterizedTest
     @ValueSource(longs = {0, -5 * SECOND, Long.MAX_VALUE - 3 * SECOND})
-    void whoWaitsAsLongAsHeIsToldKeepsToTheRate(long start) {
+    void aClientThatHonoursTheThrottleTimeStaysAtTheQuota(long start) {
         var bucket = new TokenBucket(WINDOWS, start);
-        assertTrue(bucket.isNew(start));
-        assertEquals(0, bucket.take(1000, 100, start), "ten seconds' worth at once");
+        assertTrue(bucket.isIdle(start));
+        assertEquals(0, bucket.record(1000, 100, start), "ten seconds' worth at once");
         long now = start;
         for (int i = 0; i < 50; i++) {
-            long wait = bucket.take(70, 100, now);
+            long wait = bucket.record(70, 100, now);
             assertEquals(700_000_000, wait);
             now += wait;
         }
-        assertFalse(bucket.isNew(now));
-        assertTrue(bucket.isNew(now + WINDOWS));
+        assertFalse(bucket.isIdle(now));
+        assertTrue(bucket.isIdle(now + WINDOWS));
     }
 
     @Test
-    void nobodyWaitsForAYear() {
-        assertEquals(3590 * SECOND, new TokenBucket(WINDOWS, 0).take(1e12, 1e-3, 0));
+    void theThrottleTimeIsCapped() {
+        assertEquals(3590 * SECOND, new TokenBucket(WINDOWS, 0).record(1e12, 1e-3, 0));
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.broker.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.odradek.fuzz.Parser;
+import io.odradek.fuzz.FuzzedParser;
 import java.util.List;
 
 /** A connection's bytes, in pieces as the network brings them. */
@@ -16,8 +16,8 @@ public final class FrameParsers {
 
     private FrameParsers() {}
 
-    public static List<Parser> all() {
-        return List.of(Parser.of(
+    public static List<FuzzedParser> all() {
+        return List.of(FuzzedParser.of(
                 "frames",
                 () -> List.of(
                         new byte[] {0, 0, 0, 0, 8, 0, 18, 0, 0, 0, 0, 0, 1},
@@ -41,9 +41,9 @@ public final class FrameParsers {
 
     /** The first byte says how long the pieces are. */
     private static void feed(byte[] input, FrameAssembler assembler, UnpooledByteBufAllocator allocator) {
-        int piece = input.length == 0 || input[0] == 0 ? input.length : input[0] & 0xff;
-        for (int at = 1; at < input.length; at += piece) {
-            int length = Math.min(piece, input.length - at);
+        int chunkSize = input.length == 0 || input[0] == 0 ? input.length : input[0] & 0xff;
+        for (int at = 1; at < input.length; at += chunkSize) {
+            int length = Math.min(chunkSize, input.length - at);
             assembler.add(allocator.directBuffer(length).writeBytes(input, at, length));
             for (ByteBuf frame = assembler.next(); frame != null; frame = assembler.next()) {
                 frame.release();

@@ -1,7 +1,7 @@
 package io.odradek.broker.tls;
 
-import io.odradek.fuzz.Inputs;
-import io.odradek.fuzz.Parser;
+import io.odradek.fuzz.FuzzInputs;
+import io.odradek.fuzz.FuzzedParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -18,37 +18,37 @@ public final class TlsParsers {
 
     private TlsParsers() {}
 
-    public static List<Parser> all() {
+    public static List<FuzzedParser> all() {
         return List.of(
-                Parser.of(
+                FuzzedParser.of(
                                 "pem",
                                 () -> List.of(
-                                        Inputs.of(KEY),
-                                        Inputs.of(KEY.replace("PRIVATE KEY", "CERTIFICATE")),
-                                        Inputs.of(KEY.replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY"))),
+                                        FuzzInputs.of(KEY),
+                                        FuzzInputs.of(KEY.replace("PRIVATE KEY", "CERTIFICATE")),
+                                        FuzzInputs.of(KEY.replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY"))),
                                 TlsParsers::pem,
                                 IOException.class,
                                 GeneralSecurityException.class)
                         .within(1_000_000, 300),
-                Parser.of(
+                FuzzedParser.of(
                         "principal-rules",
                         () -> List.of(
-                                Inputs.of("RULE:^CN=(.*?),OU=.*$/$1/L, DEFAULT"),
-                                Inputs.of("RULE:CN=(\\w+).*/x$1\\//")),
+                                FuzzInputs.of("RULE:^CN=(.*?),OU=.*$/$1/L, DEFAULT"),
+                                FuzzInputs.of("RULE:CN=(\\w+).*/x$1\\//")),
                         TlsParsers::principalRules,
                         IllegalArgumentException.class));
     }
 
     private static void pem(byte[] input) throws IOException, GeneralSecurityException {
         try {
-            var _ = Pem.certificates(input);
+            var _ = PemParser.certificates(input);
         } catch (IOException | GeneralSecurityException e) {
-            var _ = Pem.key(input, "secret");
+            var _ = PemParser.key(input, "secret");
         }
     }
 
     private static void principalRules(byte[] input) {
-        PrincipalRules rules = PrincipalRules.parse(new String(input, StandardCharsets.UTF_8));
+        SslPrincipalMapper rules = SslPrincipalMapper.parse(new String(input, StandardCharsets.UTF_8));
         try {
             var _ = rules.apply("CN=anna,OU=spool,C=CZ");
         } catch (RuntimeException e) {

@@ -9,9 +9,9 @@ import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.controller.record.Records;
-import io.odradek.fuzz.Parser;
-import io.odradek.fuzz.Rule;
+import io.odradek.controller.record.MetadataRecords;
+import io.odradek.fuzz.FuzzedParser;
+import io.odradek.fuzz.FuzzInvariants;
 import io.odradek.raft.Entry;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus;
@@ -37,21 +37,21 @@ public final class ControlParsers {
 
     private ControlParsers() {}
 
-    public static List<Parser> all() {
+    public static List<FuzzedParser> all() {
         return List.of(
-                Parser.of(
+                FuzzedParser.of(
                         "raft-messages",
                         ControlParsers::raftMessages,
                         ControlParsers::raftMessage,
                         InvalidProtocolBufferException.class,
                         IllegalArgumentException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "control-messages",
                         ControlParsers::controlMessages,
                         ControlParsers::controlMessage,
                         InvalidProtocolBufferException.class),
                 // Something that does not fit what the log holds already stops the node, in a sentence.
-                Parser.of(
+                FuzzedParser.of(
                                 "metadata-records",
                                 ControlParsers::metadata,
                                 ControlParsers::replay,
@@ -72,20 +72,20 @@ public final class ControlParsers {
                         new RaftMessage.SnapshotAck(1, 5, 2, false, 9, ID),
                         new RaftMessage.LeaderIs(1, 1, voters),
                         new RaftMessage.TimeoutNow(1))
-                .map(message -> RaftMessages.toProto(1, 2, "cluster", message).toByteArray())
+                .map(message -> RaftMessageMapper.toProto(1, 2, "cluster", message).toByteArray())
                 .toList();
     }
 
     private static void raftMessage(byte[] input) throws InvalidProtocolBufferException {
         RaftEnvelope envelope = RaftEnvelope.parseFrom(input);
         if (envelope.hasSender()) {
-            PeerInfo peer = PeerInfo.of(envelope.getSender());
-            Rule.same(peer, PeerInfo.of(peer.toProto()));
+            RaftPeerInfo peer = RaftPeerInfo.of(envelope.getSender());
+            FuzzInvariants.assertRoundTrip(peer, RaftPeerInfo.of(peer.toProto()));
         }
-        RaftMessage message = RaftMessages.fromProto(envelope);
+        RaftMessage message = RaftMessageMapper.fromProto(envelope);
         RaftEnvelope written =
-                RaftMessages.toProto(envelope.getFrom(), envelope.getTo(), envelope.getClusterId(), message);
-        Rule.same(message.toString(), RaftMessages.fromProto(written).toString());
+                RaftMessageMapper.toProto(envelope.getFrom(), envelope.getTo(), envelope.getClusterId(), message);
+        FuzzInvariants.assertRoundTrip(message.toString(), RaftMessageMapper.fromProto(written).toString());
     }
 
     /** The first byte says which message it is. */
@@ -97,7 +97,7 @@ public final class ControlParsers {
                                 .setClusterId("cluster")
                                 .setBrokerId(1)
                                 .setRack("r")
-                                .addLogDirs(Records.ids(List.of(ID)).getValues(0))
+                                .addLogDirs(MetadataRecords.ids(List.of(ID)).getValues(0))
                                 .setSessionTimeoutMs(9000)
                                 .build()
                                 .toByteArray()),
@@ -132,9 +132,9 @@ public final class ControlParsers {
         }
         byte[] message = java.util.Arrays.copyOfRange(input, 1, input.length);
         Object _ = switch (input[0]) {
-            case 0 -> Mapping.registration(Register.parseFrom(message), 1);
-            case 1 -> Mapping.heartbeat(1, 1, Heartbeat.parseFrom(message));
-            default -> Mapping.alterPartitions(AlterPartitionRequest.parseFrom(message));
+            case 0 -> ControlMessageMapper.registration(Register.parseFrom(message), 1);
+            case 1 -> ControlMessageMapper.heartbeat(1, 1, Heartbeat.parseFrom(message));
+            default -> ControlMessageMapper.alterPartitions(AlterPartitionRequest.parseFrom(message));
         };
     }
 
@@ -163,19 +163,19 @@ public final class ControlParsers {
                 List.of(ID),
                 Map.of(ID, 4L));
         List<MetadataRecord> records = new ArrayList<>();
-        records.add(Records.cluster("cluster"));
+        records.add(MetadataRecords.cluster("cluster"));
         records.add(ImageRecords.feature("metadata.version", 25));
         records.add(ImageRecords.broker(broker));
-        records.add(Records.served(1, 5, 6));
+        records.add(MetadataRecords.served(1, 5, 6));
         records.addAll(ImageRecords.topic(new TopicImage(ID, "orders", TreePVector.singleton(partition))));
-        records.add(Records.partitionChange(PartitionChangeRecord.newBuilder()
+        records.add(MetadataRecords.partitionChange(PartitionChangeRecord.newBuilder()
                 .setTopicId(io.odradek.controller.image.Uuids.toProto(ID))
-                .setIsr(Records.ints(List.of(1, 2)))
+                .setIsr(MetadataRecords.ints(List.of(1, 2)))
                 .setLeader(2)
                 .build()));
-        records.add(Records.config(ConfigResource.topic("orders"), "retention.ms", "5"));
-        records.add(Records.config(ConfigResource.group("g"), "consumer.session.timeout.ms", "5"));
-        records.add(Records.producerIds(1, 5, 1000));
+        records.add(MetadataRecords.config(ConfigResource.topic("orders"), "retention.ms", "5"));
+        records.add(MetadataRecords.config(ConfigResource.group("g"), "consumer.session.timeout.ms", "5"));
+        records.add(MetadataRecords.producerIds(1, 5, 1000));
         records.add(io.odradek.controller.image.AccessRecords.quota(
                 new AccessImage.QuotaEntity(Map.of("user", "anna", "client-id", "")), "producer_byte_rate", 5.0));
         records.add(io.odradek.controller.image.AccessRecords.acl(
@@ -190,7 +190,7 @@ public final class ControlParsers {
 
     private static void replay(byte[] input) throws InvalidProtocolBufferException {
         List<MetadataRecord> records = MetadataBatch.parseFrom(input).getRecordsList().stream()
-                .filter(ImageBuilder::knows)
+                .filter(ImageBuilder::isKnownRecord)
                 .toList();
         ImageBuilder builder = new ImageBuilder(ClusterImage.EMPTY).replay(records);
         ClusterImage image = builder.build(1, 1);
@@ -199,6 +199,6 @@ public final class ControlParsers {
                 .values()
                 .forEach(topic -> topic.partitions()
                         .forEach(partition -> partition.replicas().forEach(partition::directory)));
-        Rule.same(image, ClusterImage.EMPTY.apply(1, 1, ImageRecords.snapshot(image)));
+        FuzzInvariants.assertRoundTrip(image, ClusterImage.EMPTY.apply(1, 1, ImageRecords.snapshot(image)));
     }
 }

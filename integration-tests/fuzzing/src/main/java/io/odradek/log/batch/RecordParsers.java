@@ -1,8 +1,8 @@
 package io.odradek.log.batch;
 
-import io.odradek.fuzz.Inputs;
-import io.odradek.fuzz.Parser;
-import io.odradek.fuzz.Rule;
+import io.odradek.fuzz.FuzzInputs;
+import io.odradek.fuzz.FuzzedParser;
+import io.odradek.fuzz.FuzzInvariants;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Records in all three formats, and the codecs they are packed by. */
 public final class RecordParsers {
     /** What anything here may unpack to. */
-    private static final int UNPACKED_BYTES_MAX = 64 << 10;
+    private static final int DECOMPRESSED_BYTES_MAX = 64 << 10;
 
     private static final BatchRules RULES =
             new BatchRules(1 << 20, TimestampType.CREATE_TIME, 1L << 42, 1L << 42, false);
@@ -23,47 +23,47 @@ public final class RecordParsers {
 
     private RecordParsers() {}
 
-    public static List<Parser> all() {
-        List<Parser> all = new ArrayList<>();
-        all.add(Parser.of("record-batches", RecordParsers::batches, RecordParsers::readBatches)
+    public static List<FuzzedParser> all() {
+        List<FuzzedParser> all = new ArrayList<>();
+        all.add(FuzzedParser.of("record-batches", RecordParsers::batches, RecordParsers::readBatches)
                 // Each is unpacked a dozen times, and codecs have buffers.
                 .within(6_000_000, 300));
-        all.add(Parser.of("message-sets", RecordParsers::messageSets, RecordParsers::readMessages)
+        all.add(FuzzedParser.of("message-sets", RecordParsers::messageSets, RecordParsers::readMessages)
                 .within(3_000_000, 300));
         for (Compression codec : Compression.values()) {
             if (codec != Compression.NONE) {
-                all.add(Parser.of(
+                all.add(FuzzedParser.of(
                                 codec.configName(),
-                                () -> List.of(packed(codec, utf8("thread")), packed(codec, utf8("spool ".repeat(200)))),
-                                input -> unpack(codec, input),
+                                () -> List.of(compressed(codec, utf8("thread")), compressed(codec, utf8("spool ".repeat(200)))),
+                                input -> decompress(codec, input),
                                 MalformedRecordException.class)
-                        .within(4 * UNPACKED_BYTES_MAX + 300_000, 100));
+                        .within(4 * DECOMPRESSED_BYTES_MAX + 300_000, 100));
             }
         }
         return all;
     }
 
-    private static byte[] packed(Compression codec, ByteBuffer plain) {
-        Bytes out = new Bytes(100, 1 << 20);
-        Codecs.pack(codec, plain, out);
-        return Inputs.of(out.view());
+    private static byte[] compressed(Compression codec, ByteBuffer plain) {
+        BoundedByteArray out = new BoundedByteArray(100, 1 << 20);
+        Codecs.compress(codec, plain, out);
+        return FuzzInputs.of(out.view());
     }
 
     private static ByteBuffer utf8(String text) {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void unpack(Compression codec, byte[] input) {
+    private static void decompress(Compression codec, byte[] input) {
         ByteBuffer plain;
         try {
-            plain = Codecs.unpack(codec, ByteBuffer.wrap(input), UNPACKED_BYTES_MAX);
+            plain = Codecs.decompress(codec, ByteBuffer.wrap(input), DECOMPRESSED_BYTES_MAX);
         } catch (MalformedRecordException e) {
             // Format 0 looks at fewer checksums.
-            plain = Codecs.unpackOld(codec, MessageFormat.MAGIC_V0, ByteBuffer.wrap(input), UNPACKED_BYTES_MAX);
+            plain = Codecs.decompressLegacy(codec, MessageFormat.MAGIC_V0, ByteBuffer.wrap(input), DECOMPRESSED_BYTES_MAX);
         }
-        Bytes again = new Bytes(100, 1 << 20);
-        Codecs.pack(codec, plain, again);
-        Rule.same(plain, Codecs.unpack(codec, again.view(), UNPACKED_BYTES_MAX));
+        BoundedByteArray again = new BoundedByteArray(100, 1 << 20);
+        Codecs.compress(codec, plain, again);
+        FuzzInvariants.assertRoundTrip(plain, Codecs.decompress(codec, again.view(), DECOMPRESSED_BYTES_MAX));
     }
 
     // Format 2.
@@ -71,11 +71,11 @@ public final class RecordParsers {
     private static List<byte[]> batches() {
         List<byte[]> all = new ArrayList<>();
         for (Compression codec : Compression.values()) {
-            all.add(Inputs.of(batch().compression(codec).build()));
+            all.add(FuzzInputs.of(batch().compression(codec).build()));
         }
-        all.add(Inputs.of(
+        all.add(FuzzInputs.of(
                 batch().producer(7, (short) 1, 5).transactional().baseOffset(9).build()));
-        all.add(Inputs.of(new TransactionMarker(true, 3).batch(7, (short) 1, 1)));
+        all.add(FuzzInputs.of(new TransactionMarker(true, 3).batch(7, (short) 1, 1)));
         return all;
     }
 
@@ -93,18 +93,18 @@ public final class RecordParsers {
         while (cursor.next()) {
             int at = cursor.view().position();
             int end = at + cursor.view().sizeInBytes();
-            Inputs.sealCastagnoli(batches, at + BatchFormat.CRC, at + BatchFormat.ATTRIBUTES, end);
+            FuzzInputs.fixCrc32c(batches, at + BatchFormat.CRC, at + BatchFormat.ATTRIBUTES, end);
         }
         readOnce(batches);
     }
 
     private static void readOnce(ByteBuffer batches) {
-        Packing packing = new Packing(Compression.LZ4, Compression.LZ4.defaultLevel(), UNPACKED_BYTES_MAX);
+        Packing packing = new Packing(Compression.LZ4, Compression.LZ4.defaultLevel(), DECOMPRESSED_BYTES_MAX);
         if (Repacking.isNeeded(batches, KEYED, packing)) {
             var _ = Repacking.of(batches.duplicate(), KEYED, packing, NOW_MS);
         }
         for (byte magic = 0; magic < BatchFormat.CURRENT_MAGIC; magic++) {
-            var _ = DownConversion.convert(batches.duplicate(), 0, magic, 1 << 20, UNPACKED_BYTES_MAX);
+            var _ = DownConversion.convert(batches.duplicate(), 0, magic, 1 << 20, DECOMPRESSED_BYTES_MAX);
         }
         BatchCursor cursor = new BatchCursor(batches);
         while (cursor.next()) {
@@ -112,7 +112,7 @@ public final class RecordParsers {
             int available = batches.limit() - batch.position();
             BatchValidator validator = new BatchValidator();
             boolean fits = validator.checkReplicated(batch, available) == null;
-            ByteBuffer copy = ByteBuffer.wrap(Inputs.of(batch.slice()));
+            ByteBuffer copy = ByteBuffer.wrap(FuzzInputs.of(batch.slice()));
             boolean accepted =
                     validator.checkProduced(new RecordBatchView().wrap(copy, 0), available, RULES, NOW_MS) == null;
             var _ = TransactionMarker.find(batch);
@@ -123,14 +123,14 @@ public final class RecordParsers {
     /** What a log has taken, everybody can read. */
     private static void readRecords(RecordBatchView batch, boolean accepted) {
         try {
-            RecordIterator records = new RecordIterator(batch, UNPACKED_BYTES_MAX);
-            RawRecords raw = new RawRecords(batch, UNPACKED_BYTES_MAX);
+            RecordIterator records = new RecordIterator(batch, DECOMPRESSED_BYTES_MAX);
+            RawRecordCursor raw = new RawRecordCursor(batch, DECOMPRESSED_BYTES_MAX);
             while (records.hasNext()) {
                 LogRecord record = records.next();
                 if (!raw.next() || raw.offset() != record.offset()) {
                     throw new AssertionError("two readers differ at " + record);
                 }
-                Rule.same(key(record.key()), key(raw.key()));
+                FuzzInvariants.assertRoundTrip(key(record.key()), key(raw.key()));
             }
         } catch (MalformedRecordException e) {
             if (accepted) {
@@ -152,31 +152,31 @@ public final class RecordParsers {
     }
 
     private static byte[] messageSet(Compression codec, byte magic) {
-        ByteBuffer plain = DownConversion.convert(batch().build(), 0, magic, 1 << 20, UNPACKED_BYTES_MAX)
+        ByteBuffer plain = DownConversion.convert(batch().build(), 0, magic, 1 << 20, DECOMPRESSED_BYTES_MAX)
                 .messages();
         if (codec == Compression.NONE) {
-            return Inputs.of(plain);
+            return FuzzInputs.of(plain);
         }
-        byte[] packed = packed(codec, plain);
-        ByteBuffer wrapper = ByteBuffer.allocate(MessageFormat.emptyEntryBytes(magic) + packed.length);
+        byte[] compressed = compressed(codec, plain);
+        ByteBuffer wrapper = ByteBuffer.allocate(MessageFormat.emptyEntryBytes(magic) + compressed.length);
         wrapper.putLong(1).putInt(wrapper.capacity() - MessageFormat.PREFIX).putInt(0);
         wrapper.put(magic).put((byte) codec.id());
         if (magic == MessageFormat.MAGIC_V1) {
             wrapper.putLong(NOW_MS);
         }
-        wrapper.putInt(-1).putInt(packed.length).put(packed).flip();
-        sealMessages(wrapper);
+        wrapper.putInt(-1).putInt(compressed.length).put(compressed).flip();
+        fixChecksums(wrapper);
         return wrapper.array();
     }
 
-    private static void sealMessages(ByteBuffer set) {
+    private static void fixChecksums(ByteBuffer set) {
         for (int at = 0; set.limit() - at > MessageFormat.MAGIC; ) {
             int size = set.getInt(at + MessageFormat.SIZE);
             if (size < Integer.BYTES || size > set.limit() - at - MessageFormat.PREFIX) {
                 return;
             }
             int end = at + MessageFormat.PREFIX + size;
-            Inputs.sealOld(set, at + MessageFormat.CRC, at + MessageFormat.MAGIC, end);
+            FuzzInputs.fixCrc32(set, at + MessageFormat.CRC, at + MessageFormat.MAGIC, end);
             at = end;
         }
     }
@@ -184,12 +184,12 @@ public final class RecordParsers {
     private static void readMessages(byte[] input) {
         ByteBuffer set = ByteBuffer.wrap(input);
         readMessagesOnce(set);
-        sealMessages(set);
+        fixChecksums(set);
         readMessagesOnce(set);
     }
 
     private static void readMessagesOnce(ByteBuffer set) {
-        UpConversion.Outcome outcome = UpConversion.convert(set.duplicate(), RULES, UNPACKED_BYTES_MAX);
+        UpConversion.Outcome outcome = UpConversion.convert(set.duplicate(), RULES, DECOMPRESSED_BYTES_MAX);
         if (outcome instanceof UpConversion.Outcome.Converted converted) {
             BatchCursor cursor = new BatchCursor(converted.batches());
             int records = 0;
@@ -200,7 +200,7 @@ public final class RecordParsers {
                 records += cursor.view().recordCount();
                 readRecords(cursor.view(), true);
             }
-            Rule.same(converted.records(), records);
+            FuzzInvariants.assertRoundTrip(converted.records(), records);
         }
     }
 }

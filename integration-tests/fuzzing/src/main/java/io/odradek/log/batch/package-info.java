@@ -1,4 +1,4 @@
-/** Entries for parsers that this package keeps to itself; see {@link io.odradek.fuzz.Parsers}. */
+/** Entries for parsers that this package keeps to itself; see {@link io.odradek.fuzz.FuzzedParsers}. */
 @NullMarked
 package io.odradek.log.batch;
 

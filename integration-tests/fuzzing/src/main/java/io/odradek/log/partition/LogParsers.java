@@ -1,9 +1,9 @@
 package io.odradek.log.partition;
 
-import io.odradek.fuzz.Disks;
-import io.odradek.fuzz.Inputs;
-import io.odradek.fuzz.Parser;
-import io.odradek.fuzz.Rule;
+import io.odradek.fuzz.FuzzDisks;
+import io.odradek.fuzz.FuzzInputs;
+import io.odradek.fuzz.FuzzedParser;
+import io.odradek.fuzz.FuzzInvariants;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchFormat;
@@ -31,63 +31,63 @@ public final class LogParsers {
 
     private LogParsers() {}
 
-    public static List<Parser> all() {
+    public static List<FuzzedParser> all() {
         return List.of(
-                Parser.of(
+                FuzzedParser.of(
                         "checkpoint-file",
-                        () -> List.of(Inputs.of("0\n2\norders 0 5\norders 12 9223372036854775807\n")),
+                        () -> List.of(FuzzInputs.of("0\n2\norders 0 5\norders 12 9223372036854775807\n")),
                         LogParsers::checkpoint,
                         LogException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "leader-epoch-checkpoint",
-                        () -> List.of(Inputs.of("0\n2\n0 0\n5 100\n")),
+                        () -> List.of(FuzzInputs.of("0\n2\n0 0\n5 100\n")),
                         LogParsers::epochs,
                         LogException.class),
-                Parser.of(
+                FuzzedParser.of(
                         "partition-metadata",
-                        () -> List.of(Inputs.of("version: 0\ntopic_id: AAAAAAAAAAEAAAAAAAAAAg\n")),
+                        () -> List.of(FuzzInputs.of("version: 0\ntopic_id: AAAAAAAAAAEAAAAAAAAAAg\n")),
                         LogParsers::metadata,
                         LogException.class),
-                Parser.of("producer-snapshot", LogParsers::snapshots, LogParsers::snapshot),
-                Parser.of("partition-log", () -> Disks.files(log()), LogParsers::open, LogException.class)
+                FuzzedParser.of("producer-snapshot", LogParsers::snapshots, LogParsers::snapshot),
+                FuzzedParser.of("partition-log", () -> FuzzDisks.files(log()), LogParsers::open, LogException.class)
                         .within(5_000_000, 300));
     }
 
     private static void checkpoint(byte[] input) throws IOException {
-        SimDisk disk = Disks.with(CheckpointFile.HIGH_WATERMARKS, input);
-        CheckpointFile file = new CheckpointFile(disk, Disks.FOLDER, CheckpointFile.HIGH_WATERMARKS);
+        SimDisk disk = FuzzDisks.with(CheckpointFile.HIGH_WATERMARKS, input);
+        CheckpointFile file = new CheckpointFile(disk, FuzzDisks.DIRECTORY, CheckpointFile.HIGH_WATERMARKS);
         Map<CheckpointFile.Partition, Long> offsets = file.read();
         file.write(offsets);
-        Rule.same(offsets, file.read());
+        FuzzInvariants.assertRoundTrip(offsets, file.read());
     }
 
     private static void epochs(byte[] input) throws IOException {
-        SimDisk disk = Disks.with(EPOCHS, input);
+        SimDisk disk = FuzzDisks.with(EPOCHS, input);
         EpochHistory epochs = new EpochHistory();
-        EpochCheckpoint.load(disk, Disks.FOLDER, epochs);
-        EpochCheckpoint.save(disk, Disks.FOLDER, epochs.entries());
+        EpochCheckpoint.load(disk, FuzzDisks.DIRECTORY, epochs);
+        EpochCheckpoint.save(disk, FuzzDisks.DIRECTORY, epochs.entries());
         EpochHistory again = new EpochHistory();
-        EpochCheckpoint.load(disk, Disks.FOLDER, again);
-        Rule.same(epochs.entries(), again.entries());
+        EpochCheckpoint.load(disk, FuzzDisks.DIRECTORY, again);
+        FuzzInvariants.assertRoundTrip(epochs.entries(), again.entries());
     }
 
     private static void metadata(byte[] input) throws IOException {
-        SimDisk disk = Disks.with("partition.metadata", input);
-        var id = PartitionMetadata.read(disk, Disks.FOLDER);
+        SimDisk disk = FuzzDisks.with("partition.metadata", input);
+        var id = PartitionMetadata.read(disk, FuzzDisks.DIRECTORY);
         if (id.isPresent()) {
-            PartitionMetadata.write(disk, Disks.FOLDER, id.get());
-            Rule.same(id, PartitionMetadata.read(disk, Disks.FOLDER));
+            PartitionMetadata.write(disk, FuzzDisks.DIRECTORY, id.get());
+            FuzzInvariants.assertRoundTrip(id, PartitionMetadata.read(disk, FuzzDisks.DIRECTORY));
         }
     }
 
     private static List<byte[]> snapshots() throws IOException {
         SimDisk disk = log();
-        return disk.list(Disks.FOLDER).stream()
+        return disk.list(FuzzDisks.DIRECTORY).stream()
                 .map(file -> String.valueOf(file.getFileName()))
                 .filter(name -> name.endsWith(".snapshot"))
                 .map(name -> {
                     try {
-                        return Disks.read(disk, name);
+                        return FuzzDisks.read(disk, name);
                     } catch (IOException e) {
                         throw new java.io.UncheckedIOException(e);
                     }
@@ -97,22 +97,22 @@ public final class LogParsers {
 
     private static void snapshot(byte[] input) {
         ByteBuffer file = ByteBuffer.wrap(input);
-        seal(".snapshot", file);
+        fixChecksums(".snapshot", file);
         var producers = ProducerSnapshot.producers(file.duplicate());
         ProducerStateTable table = new ProducerStateTable();
         if (ProducerSnapshot.decode(file, table)) {
             ByteBuffer written = ProducerSnapshot.encode(table);
             ProducerStateTable again = new ProducerStateTable();
-            Rule.same(true, ProducerSnapshot.decode(written.duplicate(), again));
-            Rule.same(written, ProducerSnapshot.encode(again));
-            Rule.same(true, producers.isPresent());
+            FuzzInvariants.assertRoundTrip(true, ProducerSnapshot.decode(written.duplicate(), again));
+            FuzzInvariants.assertRoundTrip(written, ProducerSnapshot.encode(again));
+            FuzzInvariants.assertRoundTrip(true, producers.isPresent());
         }
     }
 
     /** Several segments, epochs, transactions committed and aborted and open. */
     private static SimDisk log() throws IOException {
-        SimDisk disk = Disks.empty();
-        PartitionLog log = PartitionLog.create(disk, Disks.FOLDER, new UUID(1, 2), CONFIG, OpenInfo.UNKNOWN, 0);
+        SimDisk disk = FuzzDisks.empty();
+        PartitionLog log = PartitionLog.create(disk, FuzzDisks.DIRECTORY, new UUID(1, 2), CONFIG, OpenInfo.UNKNOWN, 0);
         for (int i = 0; i < 12; i++) {
             BatchBuilder batch =
                     new BatchBuilder().producer(i % 3, (short) 0, i / 3).transactional();
@@ -138,25 +138,25 @@ public final class LogParsers {
         }
     }
 
-    private static void seal(String name, ByteBuffer file) {
+    private static void fixChecksums(String name, ByteBuffer file) {
         if (name.endsWith(".snapshot") && file.limit() >= SNAPSHOT_CRC + Integer.BYTES) {
-            Inputs.sealCastagnoli(file, SNAPSHOT_CRC, SNAPSHOT_CRC + Integer.BYTES, file.limit());
+            FuzzInputs.fixCrc32c(file, SNAPSHOT_CRC, SNAPSHOT_CRC + Integer.BYTES, file.limit());
         } else if (name.endsWith(".log")) {
             BatchCursor cursor = new BatchCursor(file);
             while (cursor.next()) {
                 int at = cursor.view().position();
                 int end = at + cursor.view().sizeInBytes();
-                Inputs.sealCastagnoli(file, at + BatchFormat.CRC, at + BatchFormat.ATTRIBUTES, end);
+                FuzzInputs.fixCrc32c(file, at + BatchFormat.CRC, at + BatchFormat.ATTRIBUTES, end);
             }
         }
     }
 
     /** The first byte says which file is exchanged, and by its highest bit that the node crashed. */
     private static void open(byte[] input) throws IOException {
-        SimDisk disk = Disks.exchanged(Template.DISK, input, LogParsers::seal);
+        SimDisk disk = FuzzDisks.withReplacedFile(Template.DISK, input, LogParsers::fixChecksums);
         boolean crashed = input.length > 0 && input[0] < 0;
         OpenInfo info = crashed ? OpenInfo.UNKNOWN : new OpenInfo(true, 13, 0);
-        PartitionLog log = PartitionLog.open(disk, Disks.FOLDER, CONFIG, info, 0);
+        PartitionLog log = PartitionLog.open(disk, FuzzDisks.DIRECTORY, CONFIG, info, 0);
         try {
             read(log);
             var _ = log.aborted(log.logStartOffset(), log.logEndOffset());

@@ -1,7 +1,7 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.Written;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.RecordId;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
@@ -10,9 +10,9 @@ import java.util.TreeMap;
 
 /** No acknowledged record is lost: a read of all there is finds each, where it was said to be. */
 public final class AcknowledgedIsKept implements ClusterChecker {
-    private final Map<Address, Map<Written, Long>> promised = new HashMap<>();
-    private final Map<Address, TreeMap<Long, Written>> found = new HashMap<>();
-    private final Map<Address, Map<Written, Long>> places = new HashMap<>();
+    private final Map<SimPartition, Map<RecordId, Long>> acknowledgedOffsets = new HashMap<>();
+    private final Map<SimPartition, TreeMap<Long, RecordId>> found = new HashMap<>();
+    private final Map<SimPartition, Map<RecordId, Long>> readOffsets = new HashMap<>();
     private long acknowledged;
 
     /** How many records were. */
@@ -21,41 +21,41 @@ public final class AcknowledgedIsKept implements ClusterChecker {
     }
 
     @Override
-    public void acknowledged(Address at, Written first, int count, long offset) {
+    public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
         acknowledged += count;
-        Map<Written, Long> here = promised.computeIfAbsent(at, _ -> new HashMap<>());
+        Map<RecordId, Long> ofPartition = acknowledgedOffsets.computeIfAbsent(at, _ -> new HashMap<>());
         for (int i = 0; i < count; i++) {
-            here.put(new Written(first.writer(), first.number() + i), offset < 0 ? -1 : offset + i);
+            ofPartition.put(new RecordId(first.writer(), first.number() + i), offset < 0 ? -1 : offset + i);
         }
     }
 
     @Override
-    public void read(Address at, long offset, Written record) {
+    public void read(SimPartition at, long offset, RecordId record) {
         found.computeIfAbsent(at, _ -> new TreeMap<>()).put(offset, record);
-        places.computeIfAbsent(at, _ -> new HashMap<>()).put(record, offset);
+        readOffsets.computeIfAbsent(at, _ -> new HashMap<>()).put(record, offset);
     }
 
     @Override
     public void finished(List<SimHost> hosts) {
-        promised.forEach((at, records) -> records.forEach((record, offset) -> {
-            Long place = places.getOrDefault(at, Map.of()).get(record);
-            if (place == null) {
+        acknowledgedOffsets.forEach((at, records) -> records.forEach((record, offset) -> {
+            Long readOffset = readOffsets.getOrDefault(at, Map.of()).get(record);
+            if (readOffset == null) {
                 throw new Violation(
                         AcknowledgedIsKept.class,
                         "%s of %s was acknowledged at offset %d and is gone; there now: %s"
-                                .formatted(record, at, offset, there(at, offset)));
+                                .formatted(record, at, offset, recordAt(at, offset)));
             }
-            if (offset >= 0 && place != (long) offset) {
+            if (offset >= 0 && readOffset != (long) offset) {
                 throw new Violation(
                         AcknowledgedIsKept.class,
-                        "%s of %s was acknowledged at offset %d and is at %d".formatted(record, at, offset, place));
+                        "%s of %s was acknowledged at offset %d and is at %d".formatted(record, at, offset, readOffset));
             }
         }));
     }
 
-    private Written there(Address at, long offset) {
-        TreeMap<Long, Written> log = found.get(at);
-        Written record = log == null ? null : log.get(offset);
-        return record == null ? new Written(-1, -1) : record;
+    private RecordId recordAt(SimPartition at, long offset) {
+        TreeMap<Long, RecordId> log = found.get(at);
+        RecordId record = log == null ? null : log.get(offset);
+        return record == null ? new RecordId(-1, -1) : record;
     }
 }

@@ -1,8 +1,8 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.GroupEvent;
-import io.odradek.sim.client.GroupEvent.CommitAnswered;
+import io.odradek.sim.client.GroupEvent.CommitCompleted;
 import io.odradek.sim.client.GroupEvent.CommitSent;
 import io.odradek.sim.client.GroupEvent.FetchSent;
 import io.odradek.sim.client.GroupEvent.Fetched;
@@ -22,29 +22,29 @@ import org.jspecify.annotations.Nullable;
  * have been fenced.
  */
 public final class CommittedOffsetsKept implements ClusterChecker {
-    private static final long NOTHING = -1;
+    private static final long NO_OFFSET = -1;
 
-    private record Place(String group, Address at) {}
+    private record GroupPartition(String group, SimPartition at) {}
 
     private record Commit(long offset, long before) {}
 
     /** What had been acknowledged when somebody asked, and who was to be asked. */
-    private record Question(int coordinator, Map<Place, Long> acknowledged) {}
+    private record PendingFetch(int coordinator, Map<GroupPartition, Long> acknowledged) {}
 
     /** One group's place in one partition. */
-    private static final class History {
+    private static final class CommitHistory {
         final Map<String, Commit> sent = new HashMap<>();
-        final Set<String> refused = new HashSet<>();
-        final Set<String> shown = new HashSet<>();
-        final Set<Integer> misled = new HashSet<>();
-        long acknowledged = NOTHING;
+        final Set<String> rejected = new HashSet<>();
+        final Set<String> fetchedIds = new HashSet<>();
+        final Set<Integer> staleReads = new HashSet<>();
+        long acknowledged = NO_OFFSET;
     }
 
-    private final Map<Place, History> places = new HashMap<>();
-    private final Map<Integer, Question> asked = new HashMap<>();
-    private final TrueCoordinators coordinators = new TrueCoordinators();
+    private final Map<GroupPartition, CommitHistory> places = new HashMap<>();
+    private final Map<Integer, PendingFetch> pendingFetches = new HashMap<>();
+    private final CurrentCoordinators coordinators = new CurrentCoordinators();
     private long commits;
-    private long misled;
+    private long staleReads;
 
     /** How many commits of one partition were acknowledged. */
     public long commits() {
@@ -52,63 +52,63 @@ public final class CommittedOffsetsKept implements ClusterChecker {
     }
 
     /** How often somebody was told what was no longer true, by a deposed coordinator. */
-    public long misled() {
-        return misled;
+    public long staleReads() {
+        return staleReads;
     }
 
     @Override
-    public void look(List<SimHost> hosts) {
-        coordinators.look(hosts);
+    public void poll(List<SimHost> hosts) {
+        coordinators.poll(hosts);
     }
 
     @Override
-    public void grouped(GroupEvent event) {
+    public void onGroupEvent(GroupEvent event) {
         switch (event) {
             case Owns _ -> {}
-            case CommitSent(String group, Address at, long offset, String id) -> {
-                History place = place(group, at);
+            case CommitSent(String group, SimPartition at, long offset, String id) -> {
+                CommitHistory place = place(group, at);
                 place.sent.put(id, new Commit(offset, place.acknowledged));
             }
-            case CommitAnswered(String group, Address at, String id, boolean kept) ->
-                answered(new Place(group, at), id, kept);
+            case CommitCompleted(String group, SimPartition at, String id, boolean accepted) ->
+                onForwardResponse(new GroupPartition(group, at), id, accepted);
             case FetchSent(String group, int ticket) -> {
-                Map<Place, Long> now = new HashMap<>();
+                Map<GroupPartition, Long> now = new HashMap<>();
                 places.forEach((place, history) -> {
                     if (place.group.equals(group)) {
                         now.put(place, history.acknowledged);
                     }
                 });
-                asked.put(ticket, new Question(coordinators.of(group), now));
+                pendingFetches.put(ticket, new PendingFetch(coordinators.of(group), now));
             }
             case Fetched fetched -> fetched(fetched);
         }
     }
 
-    private History place(String group, Address at) {
-        return places.computeIfAbsent(new Place(group, at), _ -> new History());
+    private CommitHistory place(String group, SimPartition at) {
+        return places.computeIfAbsent(new GroupPartition(group, at), _ -> new CommitHistory());
     }
 
-    private void answered(Place where, String id, boolean kept) {
-        History place = place(where.group, where.at);
+    private void onForwardResponse(GroupPartition key, String id, boolean accepted) {
+        CommitHistory place = place(key.group, key.at);
         @Nullable Commit commit = place.sent.get(id);
         if (commit == null) {
             throw new IllegalStateException("an answer to no commit");
         }
-        if (!kept) {
-            place.refused.add(id);
-            if (place.shown.contains(id)) {
-                throw violation(where, "commit %s was seen and then refused".formatted(id));
+        if (!accepted) {
+            place.rejected.add(id);
+            if (place.fetchedIds.contains(id)) {
+                throw violation(key, "commit %s was seen and then refused".formatted(id));
             }
             return;
         }
         commits++;
-        if (place.misled.contains(Integer.parseInt(id.substring(0, id.indexOf('/'))))) {
+        if (place.staleReads.contains(Integer.parseInt(id.substring(0, id.indexOf('/'))))) {
             place.acknowledged = commit.offset;
             return;
         }
         if (commit.offset < commit.before) {
             throw violation(
-                    where,
+                    key,
                     "commit %s of offset %d was accepted when %d had been acknowledged"
                             .formatted(id, commit.offset, commit.before));
         }
@@ -116,40 +116,40 @@ public final class CommittedOffsetsKept implements ClusterChecker {
     }
 
     private void fetched(Fetched fetched) {
-        Place where = new Place(fetched.group(), fetched.at());
-        History place = place(where.group, where.at);
-        @Nullable Question question = asked.get(fetched.ticket());
-        if (question == null) {
+        GroupPartition key = new GroupPartition(fetched.group(), fetched.at());
+        CommitHistory place = place(key.group, key.at);
+        @Nullable PendingFetch pendingFetch = pendingFetches.get(fetched.requestId());
+        if (pendingFetch == null) {
             throw new IllegalStateException("an answer to no question");
         }
-        long before = question.acknowledged.getOrDefault(where, NOTHING);
-        boolean authentic =
-                fetched.broker() == question.coordinator && fetched.broker() == coordinators.of(where.group);
-        if (fetched.offset() < before && !authentic) {
-            place.misled.add(fetched.ticket() / GroupEvent.Fetched.TICKETS);
-            misled++;
+        long before = pendingFetch.acknowledged.getOrDefault(key, NO_OFFSET);
+        boolean fromCurrentCoordinator =
+                fetched.broker() == pendingFetch.coordinator && fetched.broker() == coordinators.of(key.group);
+        if (fetched.offset() < before && !fromCurrentCoordinator) {
+            place.staleReads.add(fetched.requestId() / GroupEvent.Fetched.REQUEST_IDS_PER_CLIENT);
+            staleReads++;
         } else if (fetched.offset() < before) {
             throw violation(
-                    where,
+                    key,
                     "offset %d was acknowledged, and then %d was read (commit %s)"
                             .formatted(before, fetched.offset(), fetched.id()));
         }
-        if (fetched.offset() != NOTHING) {
+        if (fetched.offset() != NO_OFFSET) {
             @Nullable Commit commit = place.sent.get(fetched.id());
             if (commit == null || commit.offset != fetched.offset()) {
                 throw violation(
-                        where,
+                        key,
                         "offset %d of commit %s was read, which nobody made".formatted(fetched.offset(), fetched.id()));
             }
-            if (place.refused.contains(fetched.id())) {
-                throw violation(where, "commit %s was refused, and then read".formatted(fetched.id()));
+            if (place.rejected.contains(fetched.id())) {
+                throw violation(key, "commit %s was refused, and then read".formatted(fetched.id()));
             }
-            place.shown.add(fetched.id());
+            place.fetchedIds.add(fetched.id());
         }
     }
 
-    private static Violation violation(Place where, String what) {
+    private static Violation violation(GroupPartition key, String message) {
         return new Violation(
-                CommittedOffsetsKept.class, "of group %s in %s: %s".formatted(where.group, where.at, what));
+                CommittedOffsetsKept.class, "of group %s in %s: %s".formatted(key.group, key.at, message));
     }
 }

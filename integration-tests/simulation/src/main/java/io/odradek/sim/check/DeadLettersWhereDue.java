@@ -1,12 +1,12 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.QueueEvent;
-import io.odradek.sim.client.QueueEvent.Letter;
-import io.odradek.sim.client.QueueEvent.Place;
-import io.odradek.sim.client.QueueEvent.Verdict;
-import io.odradek.sim.client.QueuePlan;
-import io.odradek.sim.client.Written;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.ShareEvent.DeadLetter;
+import io.odradek.sim.client.ShareEvent.RecordPosition;
+import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.client.RecordId;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
@@ -18,49 +18,49 @@ import java.util.Objects;
  * where the group asks for that. Without faults and moves of partitions there is only one.
  */
 public final class DeadLettersWhereDue implements ClusterChecker {
-    private final Fates fates = new Fates();
-    private final Map<Place, Written> records = new HashMap<>();
-    private final QueuePlan plan;
+    private final DeliveryHistories histories = new DeliveryHistories();
+    private final Map<RecordPosition, RecordId> records = new HashMap<>();
+    private final ShareGroupPlan plan;
     private final boolean disturbed;
 
-    public DeadLettersWhereDue(QueuePlan plan, boolean disturbed) {
+    public DeadLettersWhereDue(ShareGroupPlan plan, boolean disturbed) {
         this.plan = plan;
         this.disturbed = disturbed;
     }
 
     @Override
-    public void read(Address at, long offset, Written record) {
-        if (at.topic().equals(QueuePlan.TOPIC)) {
-            records.put(new Place(at, offset), record);
+    public void read(SimPartition at, long offset, RecordId record) {
+        if (at.topic().equals(ShareGroupPlan.TOPIC)) {
+            records.put(new RecordPosition(at, offset), record);
         }
     }
 
     @Override
-    public void queued(QueueEvent event) {
-        fates.add(event);
+    public void onShareEvent(ShareEvent event) {
+        histories.add(event);
     }
 
     @Override
     public void finished(List<SimHost> hosts) {
-        fates.each((place, fate) -> {
-            boolean owed = fate.confirmations(Verdict.REJECT).findAny().isPresent()
-                    || fate.confirmations(Verdict.RELEASE)
-                            .anyMatch(one -> one.said().count() == plan.deliveries());
-            boolean accepted = fate.confirmations(Verdict.ACCEPT).findAny().isPresent();
-            demand(!owed || !fate.letters().isEmpty(), "lacks its dead letter", place);
-            demand(disturbed || fate.letters().size() <= 1, "has several dead letters", place);
-            for (Letter letter : fate.letters()) {
-                boolean due = fate.wasSaid(Verdict.REJECT) || letter.count() == plan.deliveries();
-                demand(due && !accepted, "has a dead letter that is not due", place);
-                Written copy = plan.copies() ? records.get(place) : null;
-                demand(Objects.equals(copy, letter.copy()), "has a dead letter with another value", place);
+        histories.each((place, recordHistory) -> {
+            boolean required = recordHistory.confirmations(AckType.REJECT).findAny().isPresent()
+                    || recordHistory.confirmations(AckType.RELEASE)
+                            .anyMatch(one -> one.sent().count() == plan.deliveries());
+            boolean accepted = recordHistory.confirmations(AckType.ACCEPT).findAny().isPresent();
+            require(!required || !recordHistory.deadLetters().isEmpty(), "lacks its dead letter", place);
+            require(disturbed || recordHistory.deadLetters().size() <= 1, "has several dead letters", place);
+            for (DeadLetter deadLetter : recordHistory.deadLetters()) {
+                boolean due = recordHistory.wasSent(AckType.REJECT) || deadLetter.count() == plan.deliveries();
+                require(due && !accepted, "has a dead letter that is not due", place);
+                RecordId copy = plan.copies() ? records.get(place) : null;
+                require(Objects.equals(copy, deadLetter.copy()), "has a dead letter with another value", place);
             }
         });
     }
 
-    private void demand(boolean holds, String otherwise, Place place) {
+    private void require(boolean holds, String problem, RecordPosition position) {
         if (!holds) {
-            throw new Violation(DeadLettersWhereDue.class, "%s %s: %s".formatted(place, otherwise, fates.of(place)));
+            throw new Violation(DeadLettersWhereDue.class, "%s %s: %s".formatted(position, problem, histories.of(position)));
         }
     }
 }

@@ -1,43 +1,43 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.QueueEvent;
-import io.odradek.sim.client.QueueEvent.Acquired;
-import io.odradek.sim.client.QueueEvent.Confirmed;
-import io.odradek.sim.client.QueueEvent.Verdict;
-import io.odradek.sim.client.QueuePlan;
+import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.ShareEvent.Acquired;
+import io.odradek.sim.client.ShareEvent.AckConfirmed;
+import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareGroupPlan;
 
 /**
  * Neither a leader nor its successors count fewer deliveries of a record than before, or more than the limit. A
  * successor may count the last one again, unless its release was confirmed.
  */
 public final class DeliveryCountsNeverFall implements ClusterChecker {
-    private final Fates fates = new Fates();
+    private final DeliveryHistories histories = new DeliveryHistories();
     private final int limit;
 
-    public DeliveryCountsNeverFall(QueuePlan plan) {
+    public DeliveryCountsNeverFall(ShareGroupPlan plan) {
         this.limit = plan.deliveries();
     }
 
     @Override
-    public void queued(QueueEvent event) {
+    public void onShareEvent(ShareEvent event) {
         if (event instanceof Acquired next) {
-            Fates.Fate fate = fates.of(next.place());
-            demand(next.count() >= 1 && next.count() <= limit, next, "a limit of " + limit);
-            for (Acquired before : fate.acquired()) {
-                demand(!next.when().follows(before.when()) || next.count() >= before.count(), next, before);
+            DeliveryHistories.RecordHistory recordHistory = histories.of(next.position());
+            require(next.count() >= 1 && next.count() <= limit, next, "a limit of " + limit);
+            for (Acquired before : recordHistory.acquired()) {
+                require(!next.when().follows(before.when()) || next.count() >= before.count(), next, before);
             }
-            for (Confirmed release : fate.confirmations(Verdict.RELEASE).toList()) {
-                demand(
+            for (AckConfirmed release : recordHistory.confirmations(AckType.RELEASE).toList()) {
+                require(
                         !next.when().follows(release.when())
-                                || next.count() > release.said().count(),
+                                || next.count() > release.sent().count(),
                         next,
                         release);
             }
         }
-        fates.add(event);
+        histories.add(event);
     }
 
-    private static void demand(boolean holds, Acquired next, Object before) {
+    private static void require(boolean holds, Acquired next, Object before) {
         if (!holds) {
             throw new Violation(DeliveryCountsNeverFall.class, "%s, after %s".formatted(next, before));
         }

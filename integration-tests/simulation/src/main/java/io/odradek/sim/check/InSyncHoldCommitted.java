@@ -36,16 +36,16 @@ public final class InSyncHoldCommitted implements ClusterChecker {
     private @Nullable ClusterImage metadata;
 
     @Override
-    public void look(List<SimHost> hosts) {
+    public void poll(List<SimHost> hosts) {
         Map<Copy, PartitionAccess> copies = new HashMap<>();
-        Replicas.each(hosts, (host, replica) -> {
+        ReplicaInspector.each(hosts, (host, replica) -> {
             copies.put(new Copy(host.id(), replica.key()), replica);
             if (replica.replica().isLeader()) {
                 committed.merge(replica.key(), replica.replica().highWatermark(), Long::max);
                 known.merge(replica.key(), replica.replica().partitionEpoch(), Integer::max);
             }
         });
-        Optional<ClusterImage> latest = Replicas.committed(hosts);
+        Optional<ClusterImage> latest = ReplicaInspector.committed(hosts);
         ClusterImage image = metadata;
         if (latest.isPresent() && (image == null || latest.get().offset() > image.offset())) {
             image = latest.get();
@@ -76,7 +76,7 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                                 || (partition.eligibleLeaderReplicas().contains(host.id())
                                         && (!host.hasLostFiles()
                                                 || copy.log().integrity().condition() == LogCondition.COMPLETE)))
-                        && isMeant(host, copy, partition)
+                        && isInAssignedDirectory(host, copy, partition)
                         && copy.log().logEndOffset() < offset
                         && partition.partitionEpoch() >= known.getOrDefault(key, 0)) {
                     throw new Violation(
@@ -91,23 +91,23 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                                             copy.log().logEndOffset(),
                                             offset,
                                             partition,
-                                            described(key, copies)));
+                                            describe(key, copies)));
                 }
             });
         }
     }
 
     /** Whether metadata speaks of this copy, and not of one in a directory that is away. */
-    private static boolean isMeant(SimHost host, PartitionAccess copy, PartitionImage partition) {
-        UUID named = partition.directory(host.id());
-        return named.equals(PartitionImage.UNASSIGNED)
+    private static boolean isInAssignedDirectory(SimHost host, PartitionAccess copy, PartitionImage partition) {
+        UUID assigned = partition.directory(host.id());
+        return assigned.equals(PartitionImage.UNASSIGNED)
                 || host.drives()
                         .idOf(copy.log().directory())
-                        .filter(named::equals)
+                        .filter(assigned::equals)
                         .isPresent();
     }
 
-    private static String described(PartitionKey key, Map<Copy, PartitionAccess> copies) {
+    private static String describe(PartitionKey key, Map<Copy, PartitionAccess> copies) {
         return copies.entrySet().stream()
                 .filter(copy -> copy.getKey().partition().equals(key))
                 .sorted(Comparator.comparingInt(copy -> copy.getKey().host()))

@@ -13,8 +13,8 @@ public final class LeaderEpochsUnique implements ClusterChecker {
     private final Map<Epoch, Integer> leaders = new HashMap<>();
 
     @Override
-    public void look(List<SimHost> hosts) {
-        Replicas.each(hosts, (host, replica) -> {
+    public void poll(List<SimHost> hosts) {
+        ReplicaInspector.each(hosts, (host, replica) -> {
             if (replica.replica().isLeader()) {
                 Epoch epoch = new Epoch(replica.key(), replica.replica().leaderEpoch());
                 Integer other = leaders.putIfAbsent(epoch, host.id());

@@ -30,7 +30,7 @@ public final class LogsAgree implements ClusterChecker {
     @Override
     public void finished(List<SimHost> hosts) {
         Map<PartitionKey, Log> first = new HashMap<>();
-        Replicas.each(hosts, (host, replica) -> {
+        ReplicaInspector.each(hosts, (host, replica) -> {
             Log other = first.putIfAbsent(replica.key(), new Log(host.id(), replica));
             if (other != null && !skipped.test(replica.topic())) {
                 compare(other, new Log(host.id(), replica));
@@ -46,12 +46,12 @@ public final class LogsAgree implements ClusterChecker {
             requireLastValues(b, a, end);
             return;
         }
-        List<Replicas.Stamp> left = Replicas.batches(a.replica, end);
-        List<Replicas.Stamp> right = Replicas.batches(b.replica, end);
+        List<ReplicaInspector.BatchIdentity> left = ReplicaInspector.batches(a.replica, end);
+        List<ReplicaInspector.BatchIdentity> right = ReplicaInspector.batches(b.replica, end);
         if (!left.equals(right)) {
             for (int i = 0; i < Math.max(left.size(), right.size()); i++) {
-                Replicas.Stamp l = i < left.size() ? left.get(i) : null;
-                Replicas.Stamp r = i < right.size() ? right.get(i) : null;
+                ReplicaInspector.BatchIdentity l = i < left.size() ? left.get(i) : null;
+                ReplicaInspector.BatchIdentity r = i < right.size() ? right.get(i) : null;
                 if (l == null || !l.equals(r)) {
                     throw new Violation(
                             LogsAgree.class,
@@ -71,9 +71,9 @@ public final class LogsAgree implements ClusterChecker {
 
     /** A replica compacts its log by itself: what they share is the last value of every key. */
     private static void requireLastValues(Log a, Log b, long end) {
-        Map<ByteBuffer, Replicas.Last> there = Replicas.lastValues(b.replica);
-        Replicas.lastValues(a.replica).forEach((key, last) -> {
-            Replicas.Last other = there.get(key);
+        Map<ByteBuffer, ReplicaInspector.LastValue> there = ReplicaInspector.lastValues(b.replica);
+        ReplicaInspector.lastValues(a.replica).forEach((key, last) -> {
+            ReplicaInspector.LastValue other = there.get(key);
             boolean same = last.offset() >= end
                     || last.isTombstone()
                     || (other != null && (other.offset() >= end || other.equals(last)));

@@ -10,15 +10,15 @@ import java.util.Map;
 
 /** At the same offset of the metadata log every node has the same picture of the cluster. */
 public final class MetadataAgrees implements ClusterChecker {
-    private static final int KEPT = 2000;
+    private static final int IMAGES_MAX = 2000;
 
     private record Seen(int host, ClusterImage image) {}
 
-    private final Map<Long, Seen> pictures = new HashMap<>();
+    private final Map<Long, Seen> images = new HashMap<>();
     private final Map<String, ClusterImage> last = new HashMap<>();
 
     @Override
-    public void look(List<SimHost> hosts) {
+    public void poll(List<SimHost> hosts) {
         for (SimHost host : hosts) {
             BrokerCore broker = host.broker();
             ControllerCore controller = host.controller();
@@ -32,19 +32,19 @@ public final class MetadataAgrees implements ClusterChecker {
     }
 
     @SuppressWarnings("ReferenceEquality") // Only saves the time of comparing one to itself.
-    private void compare(String who, int host, ClusterImage image) {
-        if (last.put(who, image) == image) {
+    private void compare(String node, int host, ClusterImage image) {
+        if (last.put(node, image) == image) {
             return;
         }
-        if (pictures.size() > KEPT) {
-            pictures.clear();
+        if (images.size() > IMAGES_MAX) {
+            images.clear();
         }
-        Seen other = pictures.putIfAbsent(image.offset(), new Seen(host, image));
+        Seen other = images.putIfAbsent(image.offset(), new Seen(host, image));
         if (other != null && other.image != image && !other.image.equals(image)) {
             throw new Violation(
                     MetadataAgrees.class,
                     "%s has another picture as of offset %d than node %d: %s, not %s"
-                            .formatted(who, image.offset(), other.host, image, other.image));
+                            .formatted(node, image.offset(), other.host, image, other.image));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.GroupEvent;
 import io.odradek.sim.client.GroupEvent.Owns;
 import io.odradek.sim.node.SimHost;
@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
  * coordinator says that is none any more puts no session off.
  */
 public final class OneOwner implements ClusterChecker {
-    private record Given(String group, int generation, Address at) {}
+    private record Assignment(String group, int generation, SimPartition at) {}
 
     private record Holder(int member, int epoch, long untilNanos) {}
 
-    private final Map<Given, Integer> given = new HashMap<>();
-    private final Map<String, Map<Address, Holder>> holders = new HashMap<>();
-    private final TrueCoordinators coordinators = new TrueCoordinators();
+    private final Map<Assignment, Integer> assignments = new HashMap<>();
+    private final Map<String, Map<SimPartition, Holder>> holders = new HashMap<>();
+    private final CurrentCoordinators coordinators = new CurrentCoordinators();
 
     @Override
-    public void look(List<SimHost> hosts) {
-        coordinators.look(hosts);
+    public void poll(List<SimHost> hosts) {
+        coordinators.poll(hosts);
     }
 
     @Override
-    public void grouped(GroupEvent event) {
+    public void onGroupEvent(GroupEvent event) {
         if (event instanceof Owns owns) {
             switch (owns.protocol()) {
                 case CLASSIC -> inGeneration(owns);
@@ -40,9 +40,9 @@ public final class OneOwner implements ClusterChecker {
     }
 
     private void inGeneration(Owns owns) {
-        for (Address at : owns.partitions()) {
-            Given place = new Given(owns.group(), owns.epoch(), at);
-            Integer other = given.putIfAbsent(place, owns.member());
+        for (SimPartition at : owns.partitions()) {
+            Assignment place = new Assignment(owns.group(), owns.epoch(), at);
+            Integer other = assignments.putIfAbsent(place, owns.member());
             if (other != null && other != owns.member()) {
                 throw new Violation(
                         OneOwner.class,
@@ -53,7 +53,7 @@ public final class OneOwner implements ClusterChecker {
     }
 
     private void inTime(Owns owns) {
-        Map<Address, Holder> group = holders.computeIfAbsent(owns.group(), _ -> new HashMap<>());
+        Map<SimPartition, Holder> group = holders.computeIfAbsent(owns.group(), _ -> new HashMap<>());
         if (owns.broker() >= 0 && !owns.partitions().isEmpty() && owns.broker() != coordinators.of(owns.group())) {
             group.entrySet()
                     .removeIf(held -> held.getValue().member == owns.member()
@@ -64,7 +64,7 @@ public final class OneOwner implements ClusterChecker {
         if (owns.untilNanos() <= owns.atNanos()) {
             return;
         }
-        for (Address at : owns.partitions()) {
+        for (SimPartition at : owns.partitions()) {
             @Nullable Holder other = group.put(at, new Holder(owns.member(), owns.epoch(), owns.untilNanos()));
             if (other != null && other.untilNanos > owns.atNanos()) {
                 throw new Violation(

@@ -1,27 +1,27 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.QueueEvent;
-import io.odradek.sim.client.Written;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.RecordId;
 import java.util.HashMap;
 import java.util.Map;
 
 /** What was read once at an offset is there for ever, for every reader. */
 public final class ReadsAgree implements ClusterChecker {
-    private record Place(Address at, long offset) {}
+    private record Place(SimPartition at, long offset) {}
 
-    private final Map<Place, Written> seen = new HashMap<>();
+    private final Map<Place, RecordId> seen = new HashMap<>();
 
     @Override
-    public void queued(QueueEvent event) {
-        if (event instanceof QueueEvent.Delivered one) {
-            read(one.place().at(), one.place().offset(), one.record());
+    public void onShareEvent(ShareEvent event) {
+        if (event instanceof ShareEvent.Delivered one) {
+            read(one.position().at(), one.position().offset(), one.record());
         }
     }
 
     @Override
-    public void read(Address at, long offset, Written record) {
-        Written before = seen.putIfAbsent(new Place(at, offset), record);
+    public void read(SimPartition at, long offset, RecordId record) {
+        RecordId before = seen.putIfAbsent(new Place(at, offset), record);
         if (before != null && !before.equals(record)) {
             throw new Violation(
                     ReadsAgree.class,

@@ -19,12 +19,12 @@ public final class WatermarkNeverFalls implements ClusterChecker {
     private final Map<PartitionKey, Long> cleanedByAll = new HashMap<>();
 
     @Override
-    public void look(List<SimHost> hosts) {
-        Replicas.each(
+    public void poll(List<SimHost> hosts) {
+        ReplicaInspector.each(
                 hosts,
                 (_, replica) ->
                         cleanedByAll.merge(replica.key(), replica.replica().cleanedByAll(), Math::max));
-        Replicas.each(hosts, (host, replica) -> {
+        ReplicaInspector.each(hosts, (host, replica) -> {
             endsAtOpening.putIfAbsent(replica.log(), replica.log().endOffsetAtOpening());
             long now = replica.replica().highWatermark();
             Long before = watermarks.put(replica.log(), now);

@@ -1,20 +1,20 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.Written;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.RecordId;
 import java.util.HashMap;
 import java.util.Map;
 
 /** An idempotent producer's records are in the log once each, in order, without a gap. */
 public final class WrittenOnceInOrder implements ClusterChecker {
-    private record Writer(Address at, int writer) {}
+    private record Writer(SimPartition at, int writer) {}
 
     private record Last(long number, long offset) {}
 
     private final Map<Writer, Last> last = new HashMap<>();
 
     @Override
-    public void read(Address at, long offset, Written record) {
+    public void read(SimPartition at, long offset, RecordId record) {
         Writer writer = new Writer(at, record.writer());
         Last before = last.getOrDefault(writer, new Last(-1, -1));
         if (offset <= before.offset) {
@@ -30,7 +30,7 @@ public final class WrittenOnceInOrder implements ClusterChecker {
     }
 
     @Override
-    public void surprised(String who, String what) {
-        throw new Violation(WrittenOnceInOrder.class, who + ": " + what);
+    public void unexpected(String client, String message) {
+        throw new Violation(WrittenOnceInOrder.class, client + ": " + message);
     }
 }

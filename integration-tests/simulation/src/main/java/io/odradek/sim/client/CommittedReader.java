@@ -31,13 +31,13 @@ public final class CommittedReader {
     private static final short FETCH_VERSION = 12;
 
     private final SimClient client;
-    private final History history;
-    private final Address at;
-    private final List<Written> seen = new ArrayList<>();
+    private final ClientHistory history;
+    private final SimPartition at;
+    private final List<RecordId> seen = new ArrayList<>();
     private long position;
     private boolean atEnd;
 
-    public CommittedReader(SimClient client, History history, Address at) {
+    public CommittedReader(SimClient client, ClientHistory history, SimPartition at) {
         this.client = client;
         this.history = history;
         this.at = at;
@@ -53,12 +53,12 @@ public final class CommittedReader {
         return atEnd;
     }
 
-    public Address at() {
+    public SimPartition at() {
         return at;
     }
 
     /** What it took for committed, in order. */
-    public List<Written> seen() {
+    public List<RecordId> seen() {
         return seen;
     }
 
@@ -93,13 +93,13 @@ public final class CommittedReader {
                         .partitions(List.of(partition))
                         .build()))
                 .build();
-        client.call(leader.getAsInt(), request, FETCH_VERSION, this::answered, why -> {
+        client.call(leader.getAsInt(), request, FETCH_VERSION, this::onResponse, reason -> {
             client.refresh(List.of(at.topic()));
             later(50);
         });
     }
 
-    private void answered(Response answer) {
+    private void onResponse(Response answer) {
         FetchResponse response = (FetchResponse) answer;
         if (response.errorCode() != 0 || response.responses().isEmpty()) {
             later(50);
@@ -108,12 +108,12 @@ public final class CommittedReader {
         PartitionData part = response.responses().getFirst().partitions().getFirst();
         ErrorCode error = ErrorCode.forCode(part.errorCode());
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-            history.surprised(
+            history.unexpected(
                     "committed reader of " + at,
                     "was denied offset %d where the watermark is %d".formatted(position, part.highWatermark()));
         }
         if (error == ErrorCode.NONE) {
-            take(part);
+            process(part);
             later(10);
         } else {
             client.refresh(List.of(at.topic()));
@@ -122,12 +122,12 @@ public final class CommittedReader {
     }
 
     /** As clients do: whose transaction was aborted is left out from its first offset to its marker. */
-    private void take(PartitionData part) {
+    private void process(PartitionData part) {
         @Nullable RecordData records = part.records();
-        @Nullable List<AbortedTransaction> told = part.abortedTransactions();
+        @Nullable List<AbortedTransaction> abortedInResponse = part.abortedTransactions();
         Deque<AbortedTransaction> aborted = new ArrayDeque<>();
-        if (told != null) {
-            told.stream()
+        if (abortedInResponse != null) {
+            abortedInResponse.stream()
                     .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
                     .forEach(aborted::add);
         }
@@ -137,21 +137,21 @@ public final class CommittedReader {
         }
         ByteBuffer bytes = ByteBuffer.allocate(records.sizeInBytes());
         records.copyTo(bytes);
-        Set<Long> leftOut = new HashSet<>();
+        Set<Long> abortingProducers = new HashSet<>();
         BatchCursor cursor = new BatchCursor(bytes.flip());
         while (cursor.next()) {
             RecordBatchView batch = cursor.view();
             while (!aborted.isEmpty() && aborted.element().firstOffset() <= batch.lastOffset()) {
-                leftOut.add(aborted.remove().producerId());
+                abortingProducers.add(aborted.remove().producerId());
             }
             if (batch.isControl()) {
                 boolean commit = TransactionMarker.find(batch)
                         .map(TransactionMarker::commit)
                         .orElse(false);
                 if (!commit) {
-                    leftOut.remove(batch.producerId());
+                    abortingProducers.remove(batch.producerId());
                 }
-            } else if (!leftOut.contains(batch.producerId())) {
+            } else if (!abortingProducers.contains(batch.producerId())) {
                 read(batch);
             }
             position = Math.max(position, batch.nextOffset());
@@ -164,7 +164,7 @@ public final class CommittedReader {
             LogRecord record = all.next();
             @Nullable ByteBuffer value = record.value();
             if (record.offset() >= position && value != null) {
-                seen.add(Written.read(value));
+                seen.add(RecordId.read(value));
             }
         }
     }

@@ -8,34 +8,34 @@ import java.util.Map;
 public final class GroupAuditor {
     private static final long EVERY_NANOS = 500 * SimClient.MS;
 
-    private final Coordination coordination;
-    private final GroupOffsets offsets;
-    private final List<Address> partitions;
-    private Map<Address, Long> latest = new HashMap<>();
+    private final CoordinatorClient coordinatorClient;
+    private final GroupOffsetClient offsets;
+    private final List<SimPartition> partitions;
+    private Map<SimPartition, Long> latest = new HashMap<>();
 
-    public GroupAuditor(SimClient client, String group, List<Address> partitions, History history) {
-        this.coordination = new Coordination(client, group);
-        this.offsets = new GroupOffsets(coordination, history);
+    public GroupAuditor(SimClient client, String group, List<SimPartition> partitions, ClientHistory history) {
+        this.coordinatorClient = new CoordinatorClient(client, group);
+        this.offsets = new GroupOffsetClient(coordinatorClient, history);
         this.partitions = partitions;
     }
 
     public void begin() {
         offsets.fetch(
-                GroupOffsets.Sender.NOBODY,
+                GroupOffsetClient.Sender.NON_MEMBER,
                 partitions,
                 found -> {
                     latest = found;
                     again();
                 },
-                why -> again());
+                reason -> again());
     }
 
     private void again() {
-        coordination.client().after(EVERY_NANOS, this::begin);
+        coordinatorClient.client().after(EVERY_NANOS, this::begin);
     }
 
     /** What it was told last; empty before. */
-    public Map<Address, Long> latest() {
+    public Map<SimPartition, Long> latest() {
         return latest;
     }
 }

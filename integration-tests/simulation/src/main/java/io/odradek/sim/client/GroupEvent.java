@@ -20,7 +20,7 @@ public sealed interface GroupEvent {
             int member,
             Protocol protocol,
             int epoch,
-            Set<Address> partitions,
+            Set<SimPartition> partitions,
             long atNanos,
             long untilNanos,
             int broker)
@@ -31,22 +31,22 @@ public sealed interface GroupEvent {
      *
      * @param id no other commit's; stands in its metadata
      */
-    record CommitSent(String group, Address at, long offset, String id) implements GroupEvent {}
+    record CommitSent(String group, SimPartition at, long offset, String id) implements GroupEvent {}
 
     /** It was acknowledged, or refused for good; nobody knows about those that get neither. */
-    record CommitAnswered(String group, Address at, String id, boolean kept) implements GroupEvent {}
+    record CommitCompleted(String group, SimPartition at, String id, boolean accepted) implements GroupEvent {}
 
     /** Somebody asked where the group stands. */
-    record FetchSent(String group, int ticket) implements GroupEvent {}
+    record FetchSent(String group, int requestId) implements GroupEvent {}
 
     /**
      * The answer for one partition; offset -1 and no id when nothing was ever committed.
      *
      * @param broker who gave it
      */
-    record Fetched(String group, int ticket, int broker, Address at, long offset, String id) implements GroupEvent {
+    record Fetched(String group, int requestId, int broker, SimPartition at, long offset, String id) implements GroupEvent {
         /** A client's tickets begin at this times its number. */
-        public static final int TICKETS = 100_000;
+        public static final int REQUEST_IDS_PER_CLIENT = 100_000;
     }
 
     /** How a group's members speak. */

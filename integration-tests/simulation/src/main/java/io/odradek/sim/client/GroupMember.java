@@ -21,11 +21,11 @@ public final class GroupMember {
     private final Protocol protocol;
     private final List<String> topics;
     private final long lifeMsMax;
-    private final History history;
+    private final ClientHistory history;
     private final Supplier<SimClient> clients;
     private final SimClient clock;
     private final SplittableRandom random;
-    private @Nullable Stay stay;
+    private @Nullable Incarnation incarnation;
     private boolean settled;
 
     /**
@@ -40,7 +40,7 @@ public final class GroupMember {
             Protocol protocol,
             List<String> topics,
             long lifeMsMax,
-            History history,
+            ClientHistory history,
             Supplier<SimClient> clients) {
         this.group = group;
         this.number = number;
@@ -69,13 +69,13 @@ public final class GroupMember {
     }
 
     /** What whoever fills the place owns now. */
-    public Set<Address> owned() {
-        return stay == null ? Set.of() : stay.life.owned();
+    public Set<SimPartition> owned() {
+        return incarnation == null ? Set.of() : incarnation.session.owned();
     }
 
     @Override
     public String toString() {
-        return "%s/%d (%s)".formatted(group, number, stay == null ? "away" : stay.life);
+        return "%s/%d (%s)".formatted(group, number, incarnation == null ? "away" : incarnation.session);
     }
 
     private void startAfter(long ms) {
@@ -83,65 +83,65 @@ public final class GroupMember {
     }
 
     private void start() {
-        if (stay == null) {
-            stay = new Stay();
-            stay.begin();
+        if (incarnation == null) {
+            incarnation = new Incarnation();
+            incarnation.begin();
         }
     }
 
     /** One life. */
-    private final class Stay {
-        private final SimClient speaks = clients.get();
-        private final SimClient reads = clients.get();
-        private final MemberLife life;
+    private final class Incarnation {
+        private final SimClient coordinatorProcess = clients.get();
+        private final SimClient fetchProcess = clients.get();
+        private final MemberSession session;
         private boolean leaving;
 
-        Stay() {
-            MemberLife.Seat seat = new MemberLife.Seat(
+        Incarnation() {
+            MemberSession.MemberContext context = new MemberSession.MemberContext(
                     group,
                     number,
                     isStatic ? "%s-i%d".formatted(group, number) : null,
                     topics,
                     history,
-                    new Coordination(speaks, group),
-                    reads,
+                    new CoordinatorClient(coordinatorProcess, group),
+                    fetchProcess,
                     () -> clock.after(0, () -> die(true)));
-            life = switch (protocol) {
-                case CLASSIC -> new ClassicLife(seat);
-                case CONSUMER -> new ConsumerLife(seat);
+            session = switch (protocol) {
+                case CLASSIC -> new ClassicMemberSession(context);
+                case CONSUMER -> new ConsumerMemberSession(context);
             };
         }
 
         void begin() {
-            life.begin();
+            session.begin();
             commitLater();
             if (lifeMsMax > 0) {
-                goLater();
+                disruptLater();
             }
         }
 
-        private void goLater() {
-            clock.after((500 + random.nextLong(lifeMsMax)) * MS, this::go);
+        private void disruptLater() {
+            clock.after((500 + random.nextLong(lifeMsMax)) * MS, this::disrupt);
         }
 
         private void commitLater() {
-            speaks.after((200 + random.nextLong(1500)) * MS, () -> {
+            coordinatorProcess.after((200 + random.nextLong(1500)) * MS, () -> {
                 if (!leaving) {
-                    life.commit();
+                    session.commit();
                     commitLater();
                 }
             });
         }
 
-        private void go() {
-            if (settled || stay != this || leaving) {
+        private void disrupt() {
+            if (settled || incarnation != this || leaving) {
                 return;
             }
             switch (random.nextInt(3)) {
                 case 0 -> die(random.nextBoolean());
                 case 1 -> {
                     leaving = true;
-                    life.leave(() -> clock.after(0, () -> die(true)));
+                    session.leave(() -> clock.after(0, () -> die(true)));
                 }
                 default -> freeze();
             }
@@ -149,25 +149,25 @@ public final class GroupMember {
 
         /** As by a long collection of garbage: others may have its place when it wakes. */
         private void freeze() {
-            speaks.pause();
-            reads.pause();
+            coordinatorProcess.pause();
+            fetchProcess.pause();
             clock.after((500 + random.nextLong(12_000)) * MS, () -> {
-                speaks.resume();
-                reads.resume();
-                goLater();
+                coordinatorProcess.resume();
+                fetchProcess.resume();
+                disruptLater();
             });
         }
 
         /** Ends, without a word to the coordinator. */
-        private void die(boolean told) {
-            if (stay != this) {
+        private void die(boolean notifyPeers) {
+            if (incarnation != this) {
                 return;
             }
-            speaks.die(told);
-            reads.die(told);
-            stay = null;
+            coordinatorProcess.die(notifyPeers);
+            fetchProcess.die(notifyPeers);
+            incarnation = null;
             long now = clock.nowNanos();
-            history.grouped(new Owns(group, number, protocol, 0, Set.of(), now, now, -1));
+            history.onGroupEvent(new Owns(group, number, protocol, 0, Set.of(), now, now, -1));
             startAfter(settled ? 200 : 100 + random.nextLong(6000));
         }
     }

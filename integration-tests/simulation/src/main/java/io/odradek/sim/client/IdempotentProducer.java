@@ -35,11 +35,11 @@ public final class IdempotentProducer {
     private static final short INIT_VERSION = 4;
 
     /** Batches of one partition that wait for an answer or to be sent: those of a few leaders. */
-    private static final int OPEN_MAX = 12;
+    private static final int UNACKNOWLEDGED_MAX = 12;
 
     private final SimClient client;
-    private final History history;
-    private final List<Lane> lanes = new ArrayList<>();
+    private final ClientHistory history;
+    private final List<PartitionSender> senders = new ArrayList<>();
     private final List<String> topics;
     private final int inFlightMax;
     private final long pauseNanosMax;
@@ -57,8 +57,8 @@ public final class IdempotentProducer {
      */
     public IdempotentProducer(
             SimClient client,
-            History history,
-            List<Address> partitions,
+            ClientHistory history,
+            List<SimPartition> partitions,
             int inFlightMax,
             long pauseNanosMax,
             int timeoutMs) {
@@ -67,8 +67,8 @@ public final class IdempotentProducer {
         this.history = history;
         this.inFlightMax = inFlightMax;
         this.pauseNanosMax = pauseNanosMax;
-        this.topics = partitions.stream().map(Address::topic).distinct().toList();
-        partitions.forEach(at -> lanes.add(new Lane(at)));
+        this.topics = partitions.stream().map(SimPartition::topic).distinct().toList();
+        partitions.forEach(at -> senders.add(new PartitionSender(at)));
     }
 
     /** One record in five asks share groups to wait, for so long at most. */
@@ -92,18 +92,18 @@ public final class IdempotentProducer {
                         .transactionTimeoutMs(60_000)
                         .build(),
                 INIT_VERSION,
-                answer -> {
-                    InitProducerIdResponse given = (InitProducerIdResponse) answer;
-                    if (given.errorCode() != ErrorCode.NONE.code()) {
+                response -> {
+                    InitProducerIdResponse initResponse = (InitProducerIdResponse) response;
+                    if (initResponse.errorCode() != ErrorCode.NONE.code()) {
                         client.after(100 * MS, this::begin);
                         return;
                     }
-                    producerId = given.producerId();
-                    producerEpoch = given.producerEpoch();
+                    producerId = initResponse.producerId();
+                    producerEpoch = initResponse.producerEpoch();
                     client.refresh(topics);
-                    lanes.forEach(Lane::begin);
+                    senders.forEach(PartitionSender::begin);
                 },
-                why -> client.after(100 * MS, this::begin));
+                reason -> client.after(100 * MS, this::begin));
     }
 
     /** Writes nothing new; what is begun is brought to its end. */
@@ -113,13 +113,13 @@ public final class IdempotentProducer {
 
     /** Whether all that was begun is acknowledged. */
     public boolean isDone() {
-        return lanes.stream().allMatch(lane -> lane.unacknowledged.isEmpty());
+        return senders.stream().allMatch(sender -> sender.unacknowledged.isEmpty());
     }
 
     /** The longest that a batch waited from when it was there to its acknowledgement, or waits by now. */
     public long longestWaitNanos() {
-        return lanes.stream()
-                .flatMap(lane -> lane.unacknowledged.stream())
+        return senders.stream()
+                .flatMap(sender -> sender.unacknowledged.stream())
                 .mapToLong(batch -> client.nowNanos() - batch.sinceNanos)
                 .reduce(longestWaitNanos, Math::max);
     }
@@ -127,39 +127,39 @@ public final class IdempotentProducer {
     /** What it still waits for, for people. */
     public String pending() {
         StringBuilder text = new StringBuilder();
-        for (Lane lane : lanes) {
-            if (!lane.unacknowledged.isEmpty()) {
-                text.append(lane.at)
+        for (PartitionSender sender : senders) {
+            if (!sender.unacknowledged.isEmpty()) {
+                text.append(sender.at)
                         .append(" from ")
-                        .append(lane.unacknowledged.getFirst().first)
+                        .append(sender.unacknowledged.getFirst().first)
                         .append(" last told ")
-                        .append(lane.lastProblem)
+                        .append(sender.lastError)
                         .append("; ");
             }
         }
         return text.toString();
     }
 
-    private record Batch(Written first, int sequence, int count, long sinceNanos) {}
+    private record Batch(RecordId first, int sequence, int count, long sinceNanos) {}
 
     /** One partition's batches, in order. */
-    private final class Lane {
-        private final Address at;
+    private final class PartitionSender {
+        private final SimPartition at;
         private final List<Batch> unacknowledged = new ArrayList<>();
 
         /** By sequence. */
         private final NavigableMap<Integer, Batch> unsent = new TreeMap<>();
 
         /** By leader. */
-        private final Map<Integer, Integer> underWay = new HashMap<>();
+        private final Map<Integer, Integer> inFlight = new HashMap<>();
 
         private int nextSequence;
         private long nextNumber;
         private int sentBelow;
-        private int pauses;
-        private String lastProblem = "nothing";
+        private int backoffs;
+        private String lastError = "nothing";
 
-        Lane(Address at) {
+        PartitionSender(SimPartition at) {
             this.at = at;
         }
 
@@ -171,31 +171,31 @@ public final class IdempotentProducer {
             if (ended) {
                 return;
             }
-            if (unacknowledged.size() < OPEN_MAX) {
+            if (unacknowledged.size() < UNACKNOWLEDGED_MAX) {
                 int count = 1 + client.random().nextInt(3);
-                Batch batch = new Batch(new Written(client.host(), nextNumber), nextSequence, count, client.nowNanos());
+                Batch batch = new Batch(new RecordId(client.host(), nextNumber), nextSequence, count, client.nowNanos());
                 nextNumber += count;
                 nextSequence += count;
                 unacknowledged.add(batch);
                 unsent.put(batch.sequence, batch);
-                pump();
+                drain();
             }
             begin();
         }
 
-        private void pump() {
-            while (!unsent.isEmpty() && pauses == 0) {
+        private void drain() {
+            while (!unsent.isEmpty() && backoffs == 0) {
                 Batch batch = unsent.firstEntry().getValue();
-                boolean again = batch.sequence < sentBelow;
-                if (again && !batch.equals(unacknowledged.getFirst())) {
+                boolean isRetry = batch.sequence < sentBelow;
+                if (isRetry && !batch.equals(unacknowledged.getFirst())) {
                     return;
                 }
                 OptionalInt leader = client.leader(at);
                 if (leader.isEmpty()) {
-                    pause("no leader known");
+                    backOff("no leader known");
                     return;
                 }
-                if (underWay.getOrDefault(leader.getAsInt(), 0) >= inFlightMax) {
+                if (inFlight.getOrDefault(leader.getAsInt(), 0) >= inFlightMax) {
                     return;
                 }
                 unsent.remove(batch.sequence);
@@ -206,13 +206,13 @@ public final class IdempotentProducer {
         private void send(int leader, Batch batch) {
             BatchBuilder builder = new BatchBuilder().producer(producerId, producerEpoch, batch.sequence);
             for (int i = 0; i < batch.count; i++) {
-                Written record = new Written(batch.first.writer(), batch.first.number() + i);
-                long nowMs = QueuePlan.BEGIN_MS + client.nowNanos() / MS;
+                RecordId record = new RecordId(batch.first.writer(), batch.first.number() + i);
+                long nowMs = ShareGroupPlan.BEGIN_MS + client.nowNanos() / MS;
                 builder.add(nowMs, null, record.bytes(), headers(nowMs));
             }
-            underWay.merge(leader, 1, Integer::sum);
+            inFlight.merge(leader, 1, Integer::sum);
             sentBelow = Math.max(sentBelow, batch.sequence + batch.count);
-            history.told(
+            history.trace(
                     "producer " + client.host(),
                     at,
                     "sends %s, sequence %d + %d, to %d".formatted(batch.first, batch.sequence, batch.count, leader));
@@ -230,18 +230,18 @@ public final class IdempotentProducer {
                                     .build()))
                             .build(),
                     PRODUCE_VERSION,
-                    answer -> {
-                        underWay.merge(leader, -1, Integer::sum);
-                        answered(batch, answer);
+                    response -> {
+                        inFlight.merge(leader, -1, Integer::sum);
+                        onResponse(batch, response);
                     },
-                    why -> {
-                        underWay.merge(leader, -1, Integer::sum);
-                        fail(batch, why);
+                    reason -> {
+                        inFlight.merge(leader, -1, Integer::sum);
+                        fail(batch, reason);
                     });
         }
 
-        private void answered(Batch batch, Response answer) {
-            PartitionProduceResponse part = ((ProduceResponse) answer)
+        private void onResponse(Batch batch, Response response) {
+            PartitionProduceResponse part = ((ProduceResponse) response)
                     .responses()
                     .getFirst()
                     .partitionResponses()
@@ -269,26 +269,26 @@ public final class IdempotentProducer {
                         FENCED_LEADER_EPOCH,
                         UNKNOWN_LEADER_EPOCH -> fail(batch, error.name());
                 default -> {
-                    history.surprised("producer " + client.host(), error + " of " + at);
+                    history.unexpected("producer " + client.host(), error + " of " + at);
                     fail(batch, error.name());
                 }
             }
-            pump();
+            drain();
         }
 
-        private void fail(Batch batch, String why) {
+        private void fail(Batch batch, String reason) {
             unsent.put(batch.sequence, batch);
-            pause(why);
+            backOff(reason);
         }
 
-        private void pause(String why) {
-            history.told("producer " + client.host(), at, why);
-            lastProblem = why;
-            pauses++;
+        private void backOff(String reason) {
+            history.trace("producer " + client.host(), at, reason);
+            lastError = reason;
+            backoffs++;
             client.refresh(topics);
             client.after((20 + client.random().nextInt(80)) * MS, () -> {
-                pauses--;
-                pump();
+                backoffs--;
+                drain();
             });
         }
     }

@@ -16,27 +16,27 @@ public final class LogReader {
     private static final short FETCH_VERSION = 12;
 
     private final SimClient client;
-    private final History history;
-    private final Address at;
-    private final long restMs;
+    private final ClientHistory history;
+    private final SimPartition at;
+    private final long pauseMs;
     private long position;
     private boolean toEnd;
     private boolean done;
 
-    public LogReader(SimClient client, History history, Address at) {
+    public LogReader(SimClient client, ClientHistory history, SimPartition at) {
         this(client, history, at, 0, 10);
     }
 
     /**
      * @param from where it begins
-     * @param restMs between two reads, at least
+     * @param pauseMs between two reads, at least
      */
-    LogReader(SimClient client, History history, Address at, long from, long restMs) {
+    LogReader(SimClient client, ClientHistory history, SimPartition at, long from, long pauseMs) {
         this.client = client;
         this.history = history;
         this.at = at;
         this.position = from;
-        this.restMs = restMs;
+        this.pauseMs = pauseMs;
     }
 
     /** Reads no more. */
@@ -58,7 +58,7 @@ public final class LogReader {
         return done;
     }
 
-    public Address at() {
+    public SimPartition at() {
         return at;
     }
 
@@ -101,14 +101,14 @@ public final class LogReader {
                                 .build()))
                         .build(),
                 FETCH_VERSION,
-                this::answered,
-                why -> {
+                this::onResponse,
+                reason -> {
                     client.refresh(List.of(at.topic()));
                     later(50);
                 });
     }
 
-    private void answered(Response answer) {
+    private void onResponse(Response answer) {
         if (done) {
             return;
         }
@@ -121,12 +121,12 @@ public final class LogReader {
         ErrorCode error = ErrorCode.forCode(part.errorCode());
         switch (error) {
             case NONE -> {
-                take(part);
-                later(restMs);
+                process(part);
+                later(pauseMs);
             }
             // A client that hears this begins again at one of the log's ends.
             case OFFSET_OUT_OF_RANGE -> {
-                history.surprised(
+                history.unexpected(
                         "reader of " + at,
                         "was denied offset %d where the watermark is %d".formatted(position, part.highWatermark()));
                 later(100);
@@ -142,14 +142,14 @@ public final class LogReader {
                 later(50);
             }
             default -> {
-                history.surprised("reader of " + at, error.name());
+                history.unexpected("reader of " + at, error.name());
                 later(100);
             }
         }
     }
 
-    private void take(PartitionData part) {
-        int size = ReadRecords.each(
+    private void process(PartitionData part) {
+        int size = RecordDecoder.each(
                 part.records(),
                 (offset, record) -> {
                     if (offset >= position) {
@@ -157,7 +157,7 @@ public final class LogReader {
                         position = offset + 1;
                     }
                 },
-                () -> history.surprised("reader of " + at, "a damaged batch"));
+                () -> history.unexpected("reader of " + at, "a damaged batch"));
         if (toEnd && size == 0 && position >= part.highWatermark()) {
             done = true;
             history.readToEnd(at, position);

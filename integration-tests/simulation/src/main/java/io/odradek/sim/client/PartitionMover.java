@@ -25,12 +25,12 @@ public final class PartitionMover {
     private static final byte PREFERRED = 0;
 
     private final SimClient client;
-    private final History history;
-    private final List<Address> partitions;
+    private final ClientHistory history;
+    private final List<SimPartition> partitions;
     private final List<Integer> brokers;
     private final int replicas;
     private final long everyMsMax;
-    private final Map<String, Long> answers = new TreeMap<>();
+    private final Map<String, Long> outcomes = new TreeMap<>();
     private boolean settled;
 
     /**
@@ -38,8 +38,8 @@ public final class PartitionMover {
      */
     public PartitionMover(
             SimClient client,
-            History history,
-            List<Address> partitions,
+            ClientHistory history,
+            List<SimPartition> partitions,
             List<Integer> brokers,
             int replicas,
             long everyMsMax) {
@@ -66,12 +66,12 @@ public final class PartitionMover {
     }
 
     /** What it was told, and how often. */
-    public Map<String, Long> answers() {
-        return answers;
+    public Map<String, Long> outcomes() {
+        return outcomes;
     }
 
     private void act() {
-        Address at = partitions.get(client.random().nextInt(partitions.size()));
+        SimPartition at = partitions.get(client.random().nextInt(partitions.size()));
         switch (client.random().nextInt(5)) {
             case 0 -> move(at, null);
             case 1 -> elect(at);
@@ -90,7 +90,7 @@ public final class PartitionMover {
         return chosen;
     }
 
-    private void move(Address at, @Nullable List<Integer> to) {
+    private void move(SimPartition at, @Nullable List<Integer> to) {
         client.call(
                 client.anyBroker(),
                 AlterPartitionReassignmentsRequest.builder()
@@ -109,16 +109,16 @@ public final class PartitionMover {
                                     .partitions()
                                     .getFirst()
                                     .errorCode();
-                    told(
+                    recordOutcome(
                             at,
                             to == null ? "move called off" : "partition moved",
                             to == null ? "not to move" : "to move to " + to,
                             code);
                 },
-                why -> {});
+                reason -> {});
     }
 
-    private void elect(Address at) {
+    private void elect(SimPartition at) {
         client.call(
                 client.anyBroker(),
                 ElectLeadersRequest.builder()
@@ -137,15 +137,15 @@ public final class PartitionMover {
                                 .getFirst()
                                 .errorCode();
                     }
-                    told(at, "preferred leader", "preferred leader", code);
+                    recordOutcome(at, "preferred leader", "preferred leader", code);
                 },
-                why -> {});
+                reason -> {});
     }
 
-    private void told(Address at, String act, String what, short code) {
+    private void recordOutcome(SimPartition at, String act, String what, short code) {
         ErrorCode error = ErrorCode.forCode(code);
-        answers.merge(act + ": " + error, 1L, Long::sum);
-        history.told("operator " + client.host(), at, what + ": " + error);
+        outcomes.merge(act + ": " + error, 1L, Long::sum);
+        history.trace("operator " + client.host(), at, what + ": " + error);
         switch (error) {
             case NONE,
                     NO_REASSIGNMENT_IN_PROGRESS,
@@ -154,7 +154,7 @@ public final class PartitionMover {
                     PREFERRED_LEADER_NOT_AVAILABLE,
                     NOT_CONTROLLER,
                     REQUEST_TIMED_OUT -> {}
-            default -> history.surprised("operator " + client.host(), what + ": " + error);
+            default -> history.unexpected("operator " + client.host(), what + ": " + error);
         }
     }
 }

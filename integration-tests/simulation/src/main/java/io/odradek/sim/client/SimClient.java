@@ -2,7 +2,7 @@ package io.odradek.sim.client;
 
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.raft.sim.SimProcess;
-import io.odradek.sim.net.Streams;
+import io.odradek.sim.net.StreamNetwork;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
@@ -33,20 +33,20 @@ public final class SimClient {
     private final Scheduler scheduler;
     private final SplittableRandom random;
     private final List<Integer> brokers;
-    private final Network network;
-    private final Streams streams;
-    private final Map<Address, Integer> leaders = new HashMap<>();
+    private final ClientNetwork network;
+    private final StreamNetwork streams;
+    private final Map<SimPartition, Integer> leaders = new HashMap<>();
     private final Map<UUID, String> names = new HashMap<>();
     private boolean refreshing;
 
-    public SimClient(int host, Scheduler scheduler, Streams streams, List<Integer> brokers, SplittableRandom random) {
+    public SimClient(int host, Scheduler scheduler, StreamNetwork streams, List<Integer> brokers, SplittableRandom random) {
         this.host = host;
         this.scheduler = scheduler;
         this.process = new SimProcess(scheduler, 1);
         this.streams = streams;
         this.brokers = List.copyOf(brokers);
         this.random = random;
-        this.network = new Network(streams, host, process);
+        this.network = new ClientNetwork(streams, host, process);
     }
 
     public int host() {
@@ -65,13 +65,13 @@ public final class SimClient {
         process.after(delayNanos, task);
     }
 
-    OptionalInt leader(Address at) {
+    OptionalInt leader(SimPartition at) {
         Integer leader = leaders.get(at);
         return leader == null || leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader);
     }
 
     /** The partitions of {@code topics}, as far as it knows them, in order. */
-    List<Address> partitions(List<String> topics) {
+    List<SimPartition> partitions(List<String> topics) {
         return leaders.keySet().stream()
                 .filter(at -> topics.contains(at.topic()))
                 .sorted()
@@ -98,9 +98,9 @@ public final class SimClient {
     }
 
     /** The process ends; its system may or may not say so to the brokers. */
-    void die(boolean told) {
+    void die(boolean notifyPeers) {
         process.kill();
-        streams.processDied(host, told);
+        streams.processDied(host, notifyPeers);
     }
 
     void pause() {
@@ -121,8 +121,8 @@ public final class SimClient {
     }
 
     /** Asks once; one of the two hears of it. */
-    public void call(int broker, Request request, int version, Consumer<Response> answered, Consumer<String> failed) {
-        call(broker, REQUEST_TIMEOUT_NANOS, request, version, answered, failed);
+    public void call(int broker, Request request, int version, Consumer<Response> onResponse, Consumer<String> failed) {
+        call(broker, REQUEST_TIMEOUT_NANOS, request, version, onResponse, failed);
     }
 
     void call(
@@ -130,9 +130,9 @@ public final class SimClient {
             long timeoutNanos,
             Request request,
             int version,
-            Consumer<Response> answered,
+            Consumer<Response> onResponse,
             Consumer<String> failed) {
-        network.call(broker, timeoutNanos, new Network.Call(request, (short) version, answered, failed));
+        network.call(broker, timeoutNanos, new ClientNetwork.Call(request, (short) version, onResponse, failed));
     }
 
     /** Asks again who leads, unless that is being asked already. */
@@ -141,34 +141,34 @@ public final class SimClient {
             return;
         }
         refreshing = true;
-        List<MetadataRequest.MetadataRequestTopic> asked = new ArrayList<>();
+        List<MetadataRequest.MetadataRequestTopic> requested = new ArrayList<>();
         for (String topic : topics) {
-            asked.add(MetadataRequest.MetadataRequestTopic.builder().name(topic).build());
+            requested.add(MetadataRequest.MetadataRequestTopic.builder().name(topic).build());
         }
         network.call(
                 anyBroker(),
                 METADATA_TIMEOUT_NANOS,
-                new Network.Call(
+                new ClientNetwork.Call(
                         MetadataRequest.builder()
-                                .topics(asked)
+                                .topics(requested)
                                 .allowAutoTopicCreation(false)
                                 .build(),
                         METADATA_VERSION,
-                        answer -> {
+                        response -> {
                             refreshing = false;
-                            learn((MetadataResponse) answer);
+                            updateMetadata((MetadataResponse) response);
                         },
-                        why -> refreshing = false));
+                        reason -> refreshing = false));
     }
 
-    private void learn(MetadataResponse answer) {
-        for (MetadataResponseTopic topic : answer.topics()) {
+    private void updateMetadata(MetadataResponse response) {
+        for (MetadataResponseTopic topic : response.topics()) {
             if (topic.errorCode() != ErrorCode.NONE.code() || topic.name() == null) {
                 continue;
             }
             names.put(topic.topicId(), topic.name());
             for (MetadataResponsePartition partition : topic.partitions()) {
-                leaders.put(new Address(topic.name(), partition.partitionIndex()), partition.leaderId());
+                leaders.put(new SimPartition(topic.name(), partition.partitionIndex()), partition.leaderId());
             }
         }
     }

@@ -26,9 +26,9 @@ public final class TopicAdmin {
     private static final byte GROUP_RESOURCE = 32;
 
     private final SimClient client;
-    private final History history;
+    private final ClientHistory history;
 
-    public TopicAdmin(SimClient client, History history) {
+    public TopicAdmin(SimClient client, ClientHistory history) {
         this.client = client;
         this.history = history;
     }
@@ -54,29 +54,29 @@ public final class TopicAdmin {
     public void configureGroup(String group, Map<String, String> configs, Runnable done) {
         List<AlterableConfig> set = new ArrayList<>();
         new TreeMap<>(configs).forEach((name, value) -> set.add(new AlterableConfig(name, (byte) 0, value)));
-        Runnable again = () -> client.after(200 * MS, () -> configureGroup(group, configs, done));
+        Runnable retry = () -> client.after(200 * MS, () -> configureGroup(group, configs, done));
         client.call(
                 client.anyBroker(),
                 new IncrementalAlterConfigsRequest(
                         List.of(new AlterConfigsResource(GROUP_RESOURCE, group, set)), false),
                 CONFIGURE_VERSION,
-                answer -> {
-                    var result = ((IncrementalAlterConfigsResponse) answer)
+                response -> {
+                    var result = ((IncrementalAlterConfigsResponse) response)
                             .responses()
                             .getFirst();
                     if (result.errorCode() == ErrorCode.INVALID_CONFIG.code()) {
-                        history.surprised("operator of " + group, String.valueOf(result.errorMessage()));
+                        history.unexpected("operator of " + group, String.valueOf(result.errorMessage()));
                     }
-                    (result.errorCode() == ErrorCode.NONE.code() ? done : again).run();
+                    (result.errorCode() == ErrorCode.NONE.code() ? done : retry).run();
                 },
-                _ -> again.run());
+                _ -> retry.run());
     }
 
     /**
-     * @param unsure whether it may have been created before
+     * @param maybeCreated whether it may have been created before
      */
-    private void create(CreatableTopic topic, boolean unsure, Runnable done) {
-        Consumer<Boolean> again = nowUnsure -> client.after(200 * MS, () -> create(topic, nowUnsure, done));
+    private void create(CreatableTopic topic, boolean maybeCreated, Runnable done) {
+        Consumer<Boolean> retry = nowMaybeCreated -> client.after(200 * MS, () -> create(topic, nowMaybeCreated, done));
         client.call(
                 client.anyBroker(),
                 CreateTopicsRequest.builder()
@@ -84,18 +84,18 @@ public final class TopicAdmin {
                         .timeoutMs(2000)
                         .build(),
                 CREATE_VERSION,
-                answer -> {
+                response -> {
                     ErrorCode error = ErrorCode.forCode(
-                            ((CreateTopicsResponse) answer).topics().getFirst().errorCode());
-                    if (error == ErrorCode.TOPIC_ALREADY_EXISTS && !unsure) {
-                        history.surprised("creator of " + topic.name(), "it exists already");
+                            ((CreateTopicsResponse) response).topics().getFirst().errorCode());
+                    if (error == ErrorCode.TOPIC_ALREADY_EXISTS && !maybeCreated) {
+                        history.unexpected("creator of " + topic.name(), "it exists already");
                     }
                     if (error == ErrorCode.NONE || error == ErrorCode.TOPIC_ALREADY_EXISTS) {
                         done.run();
                     } else {
-                        again.accept(unsure || error == ErrorCode.REQUEST_TIMED_OUT);
+                        retry.accept(maybeCreated || error == ErrorCode.REQUEST_TIMED_OUT);
                     }
                 },
-                why -> again.accept(true));
+                reason -> retry.accept(true));
     }
 }

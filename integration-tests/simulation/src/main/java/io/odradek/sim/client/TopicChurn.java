@@ -27,7 +27,7 @@ public final class TopicChurn {
     private static final short METADATA_VERSION = 12;
 
     private final SimClient client;
-    private final History history;
+    private final ClientHistory history;
     private final String name;
     private final int replicas;
     private final long lifeMsMax;
@@ -35,22 +35,22 @@ public final class TopicChurn {
     /**
      * As long as a broker looks for a controller that answers, and longer than most faults last.
      */
-    private static final long PATIENCE_NANOS = 10_000 * MS;
+    private static final long REQUEST_TIMEOUT_NANOS = 10_000 * MS;
 
     private final Set<UUID> deleted = new HashSet<>();
-    private int lives;
+    private int incarnations;
 
     /** Creations of which nobody told what became; each may have made one topic. */
-    private int creationsUnsure;
+    private int unconfirmedCreations;
 
     private boolean settling;
     private boolean done;
-    private Object doing = "nothing yet";
+    private Object status = "nothing yet";
 
     /**
      * @param lifeMsMax how long each life is written to, at most
      */
-    public TopicChurn(SimClient client, History history, String name, int replicas, long lifeMsMax) {
+    public TopicChurn(SimClient client, ClientHistory history, String name, int replicas, long lifeMsMax) {
         this.client = client;
         this.history = history;
         this.name = name;
@@ -73,20 +73,20 @@ public final class TopicChurn {
     }
 
     /** How often it was born. */
-    public int lives() {
-        return lives;
+    public int incarnations() {
+        return incarnations;
     }
 
     /** What keeps it, for people. */
     public String pending() {
-        return done ? "" : name + ": " + doing + "; ";
+        return done ? "" : name + ": " + status + "; ";
     }
 
     private void create(int partitions) {
-        doing = "being created";
+        status = "being created";
         client.call(
                 client.anyBroker(),
-                PATIENCE_NANOS,
+                REQUEST_TIMEOUT_NANOS,
                 CreateTopicsRequest.builder()
                         .topics(List.of(CreatableTopic.builder()
                                 .name(name)
@@ -96,29 +96,29 @@ public final class TopicChurn {
                         .timeoutMs(2000)
                         .build(),
                 CREATE_VERSION,
-                answer -> {
+                response -> {
                     CreatableTopicResult result =
-                            ((CreateTopicsResponse) answer).topics().getFirst();
+                            ((CreateTopicsResponse) response).topics().getFirst();
                     ErrorCode error = ErrorCode.forCode(result.errorCode());
-                    tell("creation: %s, id %s".formatted(error, result.topicId()));
+                    trace("creation: %s, id %s".formatted(error, result.topicId()));
                     switch (error) {
-                        case NONE -> born(result.topicId(), result.numPartitions());
+                        case NONE -> onCreated(result.topicId(), result.numPartitions());
                         // By an attempt whose answer was lost.
                         case TOPIC_ALREADY_EXISTS -> {
-                            if (creationsUnsure == 0) {
-                                history.surprised("churn of " + name, "exists already");
+                            if (unconfirmedCreations == 0) {
+                                history.unexpected("churn of " + name, "exists already");
                             }
                             find(partitions);
                         }
                         case REQUEST_TIMED_OUT -> {
-                            creationsUnsure++;
+                            unconfirmedCreations++;
                             later(() -> create(partitions));
                         }
                         default -> later(() -> create(partitions));
                     }
                 },
-                why -> {
-                    creationsUnsure++;
+                reason -> {
+                    unconfirmedCreations++;
                     later(() -> create(partitions));
                 });
     }
@@ -132,81 +132,81 @@ public final class TopicChurn {
                         .allowAutoTopicCreation(false)
                         .build(),
                 METADATA_VERSION,
-                answer -> {
-                    var topic = ((MetadataResponse) answer).topics().getFirst();
-                    tell("is there with id " + topic.topicId());
+                response -> {
+                    var topic = ((MetadataResponse) response).topics().getFirst();
+                    trace("is there with id " + topic.topicId());
                     if (topic.errorCode() == 0 && !deleted.contains(topic.topicId())) {
-                        creationsUnsure--;
-                        born(topic.topicId(), topic.partitions().size());
+                        unconfirmedCreations--;
+                        onCreated(topic.topicId(), topic.partitions().size());
                     } else {
                         later(() -> create(partitions));
                     }
                 },
-                why -> later(() -> create(partitions)));
+                reason -> later(() -> create(partitions)));
     }
 
-    private void born(UUID id, int partitions) {
+    private void onCreated(UUID id, int partitions) {
         if (deleted.contains(id)) {
-            history.surprised("churn of " + name, "born again with the id it had before: " + id);
+            history.unexpected("churn of " + name, "born again with the id it had before: " + id);
         }
-        lives++;
+        incarnations++;
         long until = client.nowNanos() + client.random().nextLong(1, lifeMsMax) * MS;
-        TopicLife life = new TopicLife(
+        TopicIncarnation incarnation = new TopicIncarnation(
                 client,
                 history,
                 name,
                 id,
                 partitions,
-                lives,
+                incarnations,
                 () -> settling || client.nowNanos() >= until,
-                () -> lived(id));
-        doing = life;
-        life.begin();
+                () -> onVerified(id));
+        status = incarnation;
+        incarnation.begin();
     }
 
-    private void lived(UUID id) {
+    private void onVerified(UUID id) {
         if (settling) {
             done = true;
             return;
         }
-        doing = "being deleted, id " + id;
+        status = "being deleted, id " + id;
         delete(id, false);
     }
 
     /**
-     * @param unsure whether it may have been deleted before
+     * @param maybeDeleted whether it may have been deleted before
      */
-    private void delete(UUID id, boolean unsure) {
+    private void delete(UUID id, boolean maybeDeleted) {
         client.call(
                 client.anyBroker(),
-                PATIENCE_NANOS,
+                REQUEST_TIMEOUT_NANOS,
                 DeleteTopicsRequest.builder()
                         .topics(List.of(new DeleteTopicState(null, id)))
                         .timeoutMs(2000)
                         .build(),
                 DELETE_VERSION,
-                answer -> {
-                    ErrorCode error = ErrorCode.forCode(((DeleteTopicsResponse) answer)
+                response -> {
+                    ErrorCode error = ErrorCode.forCode(((DeleteTopicsResponse) response)
                             .responses()
                             .getFirst()
                             .errorCode());
-                    tell("deletion of id %s: %s".formatted(id, error));
+                    trace("deletion of id %s: %s".formatted(id, error));
                     switch (error) {
                         case NONE, UNKNOWN_TOPIC_ID -> {
-                            if (error == ErrorCode.UNKNOWN_TOPIC_ID && !unsure) {
-                                history.surprised("churn of " + name, "is gone already: " + id);
+                            if (error == ErrorCode.UNKNOWN_TOPIC_ID && !maybeDeleted) {
+                                history.unexpected("churn of " + name, "is gone already: " + id);
                             }
                             deleted.add(id);
                             create(1 + client.random().nextInt(3));
                         }
-                        default -> later(() -> delete(id, unsure || error == ErrorCode.REQUEST_TIMED_OUT));
+                        default -> later(() -> delete(id, maybeDeleted || error == ErrorCode.REQUEST_TIMED_OUT));
                     }
                 },
-                why -> later(() -> delete(id, true)));
+                reason -> later(() -> delete(id, true)));
     }
 
-    private void tell(String what) {
-        history.told("churn " + client.host(), new Address(name, -1), what);
+    private void trace(String what) {
+        history.trace("churn " + client.host(), new SimPartition(name, -1), what);
     }
 
     private void later(Runnable task) {

@@ -4,7 +4,7 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.sim.check.ClusterChecker;
-import io.odradek.sim.check.Replicas;
+import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.mixed.client.MixedAdmin;
 import io.odradek.sim.mixed.client.MixedClient;
 import io.odradek.sim.mixed.client.MixedConsumer;
@@ -124,7 +124,7 @@ public final class MixedWorkload implements ClusterChecker {
     }
 
     /** Describes what has not converged; empty when every reader is at the end and no replica has an open transaction. */
-    public String missing(List<SimHost> hosts) {
+    public String describePending(List<SimHost> hosts) {
         Set<String> missing = new LinkedHashSet<>();
         if (!isStopped()) {
             missing.add("a producer or the administrator of the mixed workload has not finished");
@@ -145,7 +145,7 @@ public final class MixedWorkload implements ClusterChecker {
     }
 
     @Override
-    public void look(List<SimHost> hosts) {
+    public void poll(List<SimHost> hosts) {
         eachReplica(hosts, (_, replica) -> {
             if (replica.replica().isLeader()) {
                 checkers.logStarts()
@@ -166,7 +166,7 @@ public final class MixedWorkload implements ClusterChecker {
 
     private void eachReplica(List<SimHost> hosts, BiConsumer<SimHost, PartitionAccess> action) {
         if (isEnabled()) {
-            Replicas.each(hosts, (host, replica) -> {
+            ReplicaInspector.each(hosts, (host, replica) -> {
                 if (ownsTopic(replica.topic())) {
                     action.accept(host, replica);
                 }

@@ -3,14 +3,14 @@ package io.odradek.sim.node;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.quota.MeteredHandler;
-import io.odradek.broker.quota.Quotas;
-import io.odradek.broker.rights.Authority;
-import io.odradek.broker.rights.Guards;
+import io.odradek.broker.quota.QuotaEnforcingHandler;
+import io.odradek.broker.quota.ClientQuotaManager;
+import io.odradek.broker.rights.Authorizer;
+import io.odradek.broker.rights.ApiGuards;
 import io.odradek.controller.image.config.QuotaKeys;
 import io.odradek.controller.image.config.ReplicationKeys;
 import io.odradek.controller.image.config.SecurityKeys;
-import io.odradek.controller.image.quota.Accounts;
+import io.odradek.controller.image.quota.QuotaTrackers;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -26,16 +26,16 @@ final class AccessControl {
     static HandlerRegistry around(BrokerCore broker, BrokerConfig config, LongSupplier nanoTime) {
         HandlerRegistry handlers = broker.handlers();
         if (!config.get(SecurityKeys.AUTHORIZER).isEmpty()) {
-            var policy = new Authority.Policy(
+            var policy = new Authorizer.Policy(
                     Set.copyOf(config.get(SecurityKeys.SUPER_USERS)),
                     config.get(SecurityKeys.ALLOW_EVERYONE),
                     user -> user.startsWith("User:broker-"),
                     SimHost.LISTENER);
-            handlers = Guards.around(
-                    handlers, new Authority(policy, broker.view()), config.get(ReplicationKeys.AUTO_CREATE_TOPICS));
+            handlers = ApiGuards.around(
+                    handlers, new Authorizer(policy, broker.view()), config.get(ReplicationKeys.AUTO_CREATE_TOPICS));
         }
-        var accounts = new Accounts(
+        var quotaTrackers = new QuotaTrackers(
                 config.get(QuotaKeys.WINDOWS), TimeUnit.SECONDS.toNanos(config.get(QuotaKeys.WINDOW_SECONDS)));
-        return MeteredHandler.around(handlers, new Quotas(broker.view(), accounts, nanoTime));
+        return QuotaEnforcingHandler.around(handlers, new ClientQuotaManager(broker.view(), quotaTrackers, nanoTime));
     }
 }

@@ -114,10 +114,10 @@ public final class Drives {
     }
 
     /** File systems that are in no host. */
-    public record Shelf(List<SimDisk.Shelved> contents, Map<Path, UUID> ids) {}
+    public record RemovedDrives(List<SimDisk.Shelved> contents, Map<Path, UUID> ids) {}
 
     /** Takes some out; whoever needs them finds nothing there. */
-    public Shelf takeOut(Collection<Path> paths) {
+    public RemovedDrives takeOut(Collection<Path> paths) {
         List<SimDisk.Shelved> contents = new ArrayList<>();
         Map<Path, UUID> taken = new LinkedHashMap<>();
         for (Path path : paths) {
@@ -127,13 +127,13 @@ public final class Drives {
                 taken.put(path, id);
             }
         }
-        return new Shelf(contents, taken);
+        return new RemovedDrives(contents, taken);
     }
 
     /** Puts them where they were, in place of what is there now. */
-    public void putBack(Shelf shelf) {
-        shelf.contents().forEach(disk::putBack);
-        ids.putAll(shelf.ids());
+    public void putBack(RemovedDrives removed) {
+        removed.contents().forEach(disk::putBack);
+        ids.putAll(removed.ids());
     }
 
     /** New and empty ones. */

@@ -7,21 +7,21 @@ import io.odradek.log.shard.Shard;
  */
 final class GuardedShard implements Shard {
     private final Shard shard;
-    private final SimHost.Life life;
+    private final SimHost.HostProcess current;
 
-    GuardedShard(Shard shard, SimHost.Life life) {
+    GuardedShard(Shard shard, SimHost.HostProcess current) {
         this.shard = shard;
-        this.life = life;
+        this.current = current;
     }
 
     @Override
     public void execute(Runnable task) {
-        shard.execute(() -> life.guard(task));
+        shard.execute(() -> current.guard(task));
     }
 
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
-        return shard.schedule(() -> life.guard(task), delayNanos);
+        return shard.schedule(() -> current.guard(task), delayNanos);
     }
 
     @Override

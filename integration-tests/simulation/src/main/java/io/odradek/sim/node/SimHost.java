@@ -3,15 +3,15 @@ package io.odradek.sim.node;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.app.MetadataCatchUp;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodePlan;
+import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.QuorumConfig;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.runtime.LivenessProbe;
-import io.odradek.controller.runtime.Watch;
-import io.odradek.controller.state.Patience;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
@@ -26,7 +26,7 @@ import io.odradek.raft.runtime.NodeTrace;
 import io.odradek.raft.sim.SimNetwork;
 import io.odradek.raft.sim.SimProcess;
 import io.odradek.raft.store.CorruptStoreException;
-import io.odradek.sim.net.Streams;
+import io.odradek.sim.net.StreamNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,41 +50,41 @@ public final class SimHost {
     private static final HostLimits LIMITS = new HostLimits(36, 256 << 10);
 
     /** The methods in which a shard still waits for the disk. Each follows a failure. */
-    private static final Set<String> MAY_WAIT = Set.of("truncateTo", "rebuild");
+    private static final Set<String> MAY_BLOCK = Set.of("truncateTo", "rebuild");
 
-    private final World world;
+    private final SimEnvironment world;
     private final HostPlan plan;
     private final SplittableRandom random;
     private final SimDisk disk;
     private final Drives drives;
     private final Set<UUID> incarnations = new HashSet<>();
-    private int openCases;
+    private int maintenanceHolds;
     private long ioNanosMax;
     private long ioDelayNanos;
-    private int lives;
+    private int startCount;
     private boolean lostFiles;
-    private @Nullable Life life;
-    private @Nullable Damage damage;
+    private @Nullable HostProcess current;
+    private @Nullable MetadataBitFlip bitFlip;
 
-    public SimHost(World world, HostPlan plan, SplittableRandom random) {
+    public SimHost(SimEnvironment world, HostPlan plan, SplittableRandom random) {
         this.world = world;
         this.plan = plan;
         this.random = random;
         this.disk = new SimDisk(random.split());
         this.drives = Drives.of(plan.id(), disk, plan.logDirs());
         this.ioNanosMax = plan.ioNanosMax();
-        disk.onColdRead(this::waitsFor);
+        disk.onColdRead(this::onBlockingRead);
     }
 
-    private void waitsFor(Path file) {
-        if (life != null && life.shards.stream().anyMatch(Shard::inShard) && !mayWait()) {
+    private void onBlockingRead(Path file) {
+        if (current != null && current.shards.stream().anyMatch(Shard::inShard) && !mayBlock()) {
             world.fail(new IllegalStateException("a shard of node %d waits for %s".formatted(id(), file)));
         }
     }
 
-    private static boolean mayWait() {
+    private static boolean mayBlock() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> MAY_WAIT.contains(frame.getMethodName())));
+                .walk(frames -> frames.anyMatch(frame -> MAY_BLOCK.contains(frame.getMethodName())));
     }
 
     static int idOf(String hostName) {
@@ -125,21 +125,21 @@ public final class SimHost {
     }
 
     /** Whether somebody works at its disks: as long as that is so, no process starts. */
-    public void openCase(boolean open) {
-        openCases += open ? 1 : -1;
+    public void holdForMaintenance(boolean open) {
+        maintenanceHolds += open ? 1 : -1;
     }
 
     public boolean isUp() {
-        return life != null;
+        return current != null;
     }
 
     public boolean isPaused() {
-        return life != null && life.process.isPaused();
+        return current != null && current.process.isPaused();
     }
 
     /** Drops the traffic of connections from {@code other} to this host's Kafka port, until the network heals. */
     public void blockKafkaPort(SimHost other) {
-        world.streams().block(other.id(), id(), KafkaPort.SERVICE);
+        world.streams().block(other.id(), id(), SimKafkaPort.SERVICE);
     }
 
     /** Connections that it has one end of. */
@@ -148,8 +148,8 @@ public final class SimHost {
     }
 
     /** How often a process was started here. */
-    public int lives() {
-        return lives;
+    public int startCount() {
+        return startCount;
     }
 
     /** Of every broker that ran here. */
@@ -159,11 +159,11 @@ public final class SimHost {
 
     /** Null while no process runs, or it has no such role, or it is still opening. */
     public @Nullable BrokerCore broker() {
-        return life == null ? null : life.broker;
+        return current == null ? null : current.broker;
     }
 
     public @Nullable ControllerCore controller() {
-        return life == null ? null : life.controller;
+        return current == null ? null : current.controller;
     }
 
     /**
@@ -172,12 +172,12 @@ public final class SimHost {
      *
      * @return false when there is nothing to damage
      */
-    public boolean damageMetadata() {
-        damage = Damage.in(disk, Drives.METADATA, random).orElse(null);
-        if (damage != null) {
-            world.note("node %d: one bit of %s is flipped".formatted(id(), damage.file()));
+    public boolean corruptMetadata() {
+        bitFlip = MetadataBitFlip.in(disk, Drives.METADATA, random).orElse(null);
+        if (bitFlip != null) {
+            world.note("node %d: one bit of %s is flipped".formatted(id(), bitFlip.file()));
         }
-        return damage != null;
+        return bitFlip != null;
     }
 
     /** Notes that a file of a replica was damaged here. */
@@ -191,13 +191,13 @@ public final class SimHost {
 
     /** Whether there is such a bit. */
     public boolean isDamaged() {
-        return damage != null;
+        return bitFlip != null;
     }
 
     /** Undoes that. */
     public void repairMetadata() {
-        Damage repaired = damage;
-        damage = null;
+        MetadataBitFlip repaired = bitFlip;
+        bitFlip = null;
         if (repaired != null) {
             world.note("node %d: %s is repaired".formatted(id(), repaired.file()));
             repaired.undo();
@@ -220,15 +220,15 @@ public final class SimHost {
 
     /** Starts a process, if none runs. */
     public void start() {
-        if (life != null || openCases > 0) {
+        if (current != null || maintenanceHolds > 0) {
             return;
         }
-        lives++;
-        world.note("node %d starts, life %d".formatted(id(), lives));
+        startCount++;
+        world.note("node %d starts, life %d".formatted(id(), startCount));
         world.streams().hostReturned(id());
-        Life born = new Life();
-        life = born;
-        born.guard(born::open);
+        HostProcess started = new HostProcess();
+        current = started;
+        started.guard(started::open);
     }
 
     /** kill -9: what was written is in the page cache, and the peers' connections are reset. */
@@ -242,55 +242,55 @@ public final class SimHost {
     }
 
     /** The process ended by its own fault or its disk's. */
-    private void exit(String why) {
-        end(why, true, disk::kill);
+    private void exit(String reason) {
+        end(reason, true, disk::kill);
     }
 
-    private void end(String how, boolean hostLives, Runnable toDisk) {
-        Life dying = life;
+    private void end(String how, boolean hostAlive, Runnable toDisk) {
+        HostProcess dying = current;
         if (dying != null) {
             world.note("node %d %s".formatted(id(), how));
             dying.process.kill();
-            life = null;
-            world.raftNetwork().leave(id(), hostLives);
-            world.streams().processDied(id(), hostLives);
+            current = null;
+            world.raftNetwork().leave(id(), hostAlive);
+            world.streams().processDied(id(), hostAlive);
         }
         toDisk.run();
     }
 
     /** A clean stop, as by SIGTERM; the process ends when it is done. */
     public void stop() {
-        Life ending = life;
+        HostProcess ending = current;
         BrokerCore broker = ending == null ? null : ending.broker;
         if (ending == null || ending.process.isPaused()) {
             return;
         }
         world.note("node %d is told to stop".formatted(id()));
         if (broker == null) {
-            ending.handOn();
+            ending.transferLeadershipAndExit();
         } else {
-            var _ = broker.handOver(10_000)
+            var _ = broker.controlledShutdown(10_000)
                     .thenCompose(_ -> broker.close())
-                    .thenRun(() -> ending.control.execute(ending::handOn));
+                    .thenRun(() -> ending.control.execute(ending::transferLeadershipAndExit));
         }
     }
 
     public void pause() {
-        if (life != null) {
+        if (current != null) {
             world.note("node %d freezes".formatted(id()));
-            life.process.pause();
+            current.process.pause();
         }
     }
 
     public void resume() {
-        if (life != null && life.process.isPaused()) {
+        if (current != null && current.process.isPaused()) {
             world.note("node %d thaws".formatted(id()));
-            life.process.resume();
+            current.process.resume();
         }
     }
 
     /** One process. */
-    final class Life {
+    final class HostProcess {
         private final SimProcess process;
         private final Shard control;
         private final List<Shard> shards = new ArrayList<>();
@@ -298,7 +298,7 @@ public final class SimHost {
         private @Nullable ControllerCore controller;
         private boolean opening = true;
 
-        Life() {
+        HostProcess() {
             double drift = 1 + (random.nextDouble() - 0.5) * 2 * plan.clockDrift();
             process = new SimProcess(world.scheduler(), drift);
             control = shard();
@@ -314,7 +314,7 @@ public final class SimHost {
         /** Runs {@code task} as code of this process. */
         @SuppressWarnings("CatchingThrowable") // Whatever escapes is a finding.
         void guard(Runnable task) {
-            if (life != this) {
+            if (current != this) {
                 return;
             }
             try {
@@ -326,7 +326,7 @@ public final class SimHost {
                     world.fail(problem);
                 }
             }
-            if (life == this && disk.isDown()) {
+            if (current == this && disk.isDown()) {
                 cutPower();
             }
         }
@@ -354,28 +354,28 @@ public final class SimHost {
                             plan.clusterId(),
                             nameOf(id()),
                             9093,
-                            QuorumConfig.fixed(id(), controllers(), "CONTROLLER"),
+                            QuorumConfig.staticQuorum(id(), controllers(), "CONTROLLER"),
                             Drives.METADATA,
                             1000,
-                            new Patience(9000, 2000),
+                            new BrokerSessionTimeouts(9000, 2000),
                             plan.properties(),
                             InitialUsers.NONE),
-                    new ControllerCore.Ground(
+                    new ControllerCore.ControllerContext(
                             world.bugs().disk(id(), disk), raftShard, io(1), random.split(), this::fatal),
                     this::probe,
                     RaftPort::new,
                     new RaftTrace());
-            Damage unseen = damage;
-            if (unseen != null && unseen.mustBeFound()) {
-                throw new IllegalStateException("served from a damaged log: " + unseen.file());
+            MetadataBitFlip undetected = bitFlip;
+            if (undetected != null && undetected.mustBeFound()) {
+                throw new IllegalStateException("served from a damaged log: " + undetected.file());
             }
             controller = opened;
             world.streams()
                     .listen(
                             id(),
                             process,
-                            ControlPort.SERVICE,
-                            new ControlPort(opened.service(), (asked, answer) -> world.answered(id(), asked, answer)));
+                            SimControlPort.SERVICE,
+                            new SimControlPort(opened.service(), (request, response) -> world.onForwardResponse(id(), request, response)));
             opened.start();
         }
 
@@ -399,31 +399,31 @@ public final class SimHost {
             BrokerConfig config = BrokerConfig.of(properties);
             BrokerCore opened = BrokerCore.open(
                     config,
-                    NodePlan.of(config),
+                    NodeTopology.of(config),
                     new BrokerCore.Identity(plan.clusterId(), drives.mounted()),
-                    new BrokerCore.Ground(
+                    new BrokerCore.Environment(
                             world.bugs().disk(id(), disk),
                             shards,
                             control,
                             io(4),
                             io(1),
-                            new ControlStreams(
+                            new SimControlTransport(
                                     world.streams(), world.bugs(), id(), process, control, plan.controllers()),
-                            new PeerStreams(world.streams(), world.bugs(), id(), process),
+                            new SimPeerTransport(world.streams(), world.bugs(), id(), process),
                             random.split(),
                             LIMITS,
                             this::fatal));
             broker = opened;
             incarnations.add(opened.incarnationId());
 
-            var port = new KafkaPort(AccessControl.around(opened, config, control::nanoTime), shards);
+            var port = new SimKafkaPort(AccessControl.around(opened, config, control::nanoTime), shards);
             var caughtUp = MetadataCatchUp.of(opened.view(), id(), opened.incarnationId());
             opened.view().addListener((image, _) -> {
                 if (caughtUp.isDone()) {
                     world.metadataApplied(id(), image);
                 }
             });
-            var _ = caughtUp.thenRun(() -> world.streams().listen(id(), process, KafkaPort.SERVICE, port));
+            var _ = caughtUp.thenRun(() -> world.streams().listen(id(), process, SimKafkaPort.SERVICE, port));
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
         }
 
@@ -446,12 +446,12 @@ public final class SimHost {
 
         /** The process must end: right when its disk failed, a bug otherwise. */
         private void fatal(Throwable problem) {
-            if (life != this || disk.isDown()) {
+            if (current != this || disk.isDown()) {
                 return;
             }
             for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
                 String message = String.valueOf(cause.getMessage());
-                boolean damaged = damage != null && cause instanceof CorruptStoreException;
+                boolean damaged = bitFlip != null && cause instanceof CorruptStoreException;
                 if (damaged || message.contains("simulated")) {
                     exit("ends itself: " + problem.getMessage());
                     return;
@@ -461,7 +461,7 @@ public final class SimHost {
         }
 
         /** Hands the quorum's leadership on, then ends. */
-        void handOn() {
+        void transferLeadershipAndExit() {
             ControllerCore leaving = controller;
             if (leaving == null) {
                 exit("has stopped");
@@ -470,22 +470,22 @@ public final class SimHost {
             leaving.raft().transferLeadership(() -> leaving.close(() -> control.execute(() -> exit("has stopped"))));
         }
 
-        private void probe(BrokerImage suspect, Consumer<LivenessProbe.Verdict> answer) {
+        private void probe(BrokerImage suspect, Consumer<LivenessProbe.Verdict> callback) {
             int host = idOf(suspect.endpoints().getFirst().host());
-            world.streams().connect(id(), process, host, KafkaPort.SERVICE, false, new Streams.Ear() {
+            world.streams().connect(id(), process, host, SimKafkaPort.SERVICE, false, new StreamNetwork.Receiver() {
                 @Override
-                public void opened(Streams.Stream stream) {
+                public void opened(StreamNetwork.Stream stream) {
                     stream.close();
-                    answer.accept(LivenessProbe.Verdict.ANSWERED);
+                    callback.accept(LivenessProbe.Verdict.ACCEPTED);
                 }
 
                 @Override
                 public void received(Object message) {}
 
                 @Override
-                public void closed(String why) {
-                    answer.accept(
-                            why.contains("refused") ? LivenessProbe.Verdict.REFUSED : LivenessProbe.Verdict.SILENT);
+                public void closed(String reason) {
+                    callback.accept(
+                            reason.contains("refused") ? LivenessProbe.Verdict.REFUSED : LivenessProbe.Verdict.UNKNOWN);
                 }
             });
         }
@@ -494,7 +494,7 @@ public final class SimHost {
         private final class RaftTrace implements NodeTrace {
             @Override
             public void stepped(RaftCore core, Input input, List<Output> outputs, long nowNanos) {
-                world.stepped(id(), core, input, outputs);
+                world.onRaftStep(id(), core, input, outputs);
             }
 
             @Override
@@ -505,15 +505,15 @@ public final class SimHost {
 
         /** This process's place in raft's network. */
         private final class RaftPort implements RaftTransport {
-            private final Watch watch;
+            private final BrokerLivenessMonitor livenessMonitor;
 
-            RaftPort(Watch watch) {
-                this.watch = watch;
+            RaftPort(BrokerLivenessMonitor livenessMonitor) {
+                this.livenessMonitor = livenessMonitor;
             }
 
             @Override
             public void start(Receiver receiver) {
-                world.raftNetwork().join(id(), process, new RaftEar(watch, receiver));
+                world.raftNetwork().join(id(), process, new RaftEndpoint(livenessMonitor, receiver));
             }
 
             @Override
@@ -525,12 +525,12 @@ public final class SimHost {
         }
 
         /** Tells the watch what production's transport tells it, on the controller's shard. */
-        private final class RaftEar implements SimNetwork.Endpoint<RaftMessage> {
-            private final Watch watch;
+        private final class RaftEndpoint implements SimNetwork.Endpoint<RaftMessage> {
+            private final BrokerLivenessMonitor livenessMonitor;
             private final RaftTransport.Receiver receiver;
 
-            RaftEar(Watch watch, RaftTransport.Receiver receiver) {
-                this.watch = watch;
+            RaftEndpoint(BrokerLivenessMonitor livenessMonitor, RaftTransport.Receiver receiver) {
+                this.livenessMonitor = livenessMonitor;
                 this.receiver = receiver;
             }
 
@@ -542,7 +542,7 @@ public final class SimHost {
             @Override
             public void connected(int peer) {
                 guard(() -> {
-                    watch.peerBack(peer);
+                    livenessMonitor.onPeerConnected(peer);
                     receiver.connected(peer);
                 });
             }
@@ -550,7 +550,7 @@ public final class SimHost {
             @Override
             public void disconnected(int peer) {
                 guard(() -> {
-                    watch.peerGone(peer);
+                    livenessMonitor.onPeerDied(peer);
                     receiver.disconnected(peer);
                 });
             }

@@ -1,67 +1,67 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.Ground;
-import io.odradek.it.chaos.ground.Machine;
+import io.odradek.it.chaos.ground.ChaosEnvironment;
+import io.odradek.it.chaos.ground.ChaosNode;
 
 /** Disks that are full, stuck or slow, exchanged or set back. */
 final class DiskFaults {
     private DiskFaults() {}
 
     /** What is wrong with the disk. */
-    enum Ill {
+    enum DiskCondition {
         FULL,
         STUCK,
         SLOW
     }
 
     /** One node's disk is ill for a while. */
-    record IllDisk(Patients patients, Machine machine, Ill how) implements Fault {
+    record ImpairedDisk(FaultTargets targets, ChaosNode node, DiskCondition condition) implements Fault {
         @Override
         public String target() {
-            return "node " + machine.id();
+            return "node " + node.id();
         }
 
         @Override
         public void begin() {
-            patients.take(machine);
-            Ground ground = patients.ground();
-            switch (how) {
-                case FULL -> ground.fillDisk(machine.id());
-                case STUCK -> ground.stickDisk(machine.id());
-                case SLOW -> ground.slowDisk(machine.id());
+            targets.reserve(node);
+            ChaosEnvironment environment = targets.environment();
+            switch (condition) {
+                case FULL -> environment.fillDisk(node.id());
+                case STUCK -> environment.hangDisk(node.id());
+                case SLOW -> environment.slowDisk(node.id());
             }
         }
 
         @Override
         public void end() {
-            Ground ground = patients.ground();
-            switch (how) {
-                case FULL -> ground.freeDisk(machine.id());
-                case STUCK, SLOW -> ground.smoothDisk(machine.id());
+            ChaosEnvironment environment = targets.environment();
+            switch (condition) {
+                case FULL -> environment.freeDisk(node.id());
+                case STUCK, SLOW -> environment.unblockDisk(node.id());
             }
-            patients.giveBack(machine);
+            targets.release(node);
         }
     }
 
     /** A node dies and comes back with a blank disk. */
-    record Exchanged(Patients patients, Machine machine) implements Fault {
+    record ReplacedDisk(FaultTargets targets, ChaosNode node) implements Fault {
         @Override
         public String target() {
-            return "node " + machine.id();
+            return "node " + node.id();
         }
 
         @Override
         public void begin() {
-            patients.take(machine);
-            patients.down(machine);
-            machine.kill();
-            patients.ground().exchangeDisk(machine.id());
+            targets.reserve(node);
+            targets.markDown(node);
+            node.kill();
+            targets.environment().replaceDisk(node.id());
         }
 
         @Override
         public void end() {
-            patients.start(machine);
-            patients.giveBack(machine);
+            targets.start(node);
+            targets.release(node);
         }
     }
 
@@ -69,28 +69,28 @@ final class DiskFaults {
      * A node dies, serves on for a while, dies again and comes back with what it had the first
      * time.
      */
-    record SetBack(Patients patients, Machine machine) implements Fault {
+    record RestoredDisk(FaultTargets targets, ChaosNode node) implements Fault {
         @Override
         public String target() {
-            return "node " + machine.id();
+            return "node " + node.id();
         }
 
         @Override
         public void begin() {
-            patients.take(machine);
-            patients.down(machine);
-            machine.kill();
-            patients.ground().copyDisk(machine.id());
-            patients.start(machine);
+            targets.reserve(node);
+            targets.markDown(node);
+            node.kill();
+            targets.environment().backUpDisk(node.id());
+            targets.start(node);
         }
 
         @Override
         public void end() {
-            patients.down(machine);
-            machine.kill();
-            patients.ground().setBackDisk(machine.id());
-            patients.start(machine);
-            patients.giveBack(machine);
+            targets.markDown(node);
+            node.kill();
+            targets.environment().restoreDisk(node.id());
+            targets.start(node);
+            targets.release(node);
         }
     }
 }

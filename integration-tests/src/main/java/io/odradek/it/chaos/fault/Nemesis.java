@@ -1,7 +1,7 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.Ground;
-import io.odradek.it.chaos.ground.Machine;
+import io.odradek.it.chaos.ground.ChaosEnvironment;
+import io.odradek.it.chaos.ground.ChaosNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,137 +19,137 @@ import org.jspecify.annotations.Nullable;
  * one thread.
  */
 public final class Nemesis implements AutoCloseable {
-    private static final Map<String, String> PATIENT =
+    private static final Map<String, String> ADMIN_CONFIG =
             Map.of("request.timeout.ms", "5000", "default.api.timeout.ms", "15000");
 
-    private final Watcher watcher;
-    private final Patients patients;
+    private final HealthPoller poller;
+    private final FaultTargets targets;
     private final Admin admin;
-    private final FaultChoice choice;
-    private final Consumer<String> say;
+    private final FaultFactory faultFactory;
+    private final Consumer<String> log;
     private final List<FaultRecord> done = new ArrayList<>();
-    private final List<String> deaths = new ArrayList<>();
-    private final List<String> deathsOfFullDisks = new ArrayList<>();
+    private final List<String> crashes = new ArrayList<>();
+    private final List<String> diskFullCrashes = new ArrayList<>();
 
     /**
      * @param partitions those that are moved around
-     * @param say told of every fault as it begins and ends
+     * @param log told of every fault as it begins and ends
      */
-    public Nemesis(Ground ground, Watcher watcher, List<TopicPartition> partitions, Consumer<String> say) {
-        this.watcher = watcher;
-        this.patients = new Patients(ground, watcher);
-        this.admin = Admin.create(ground.client(PATIENT));
-        this.choice = new FaultChoice(patients, admin, partitions);
-        this.say = say;
+    public Nemesis(ChaosEnvironment environment, HealthPoller poller, List<TopicPartition> partitions, Consumer<String> log) {
+        this.poller = poller;
+        this.targets = new FaultTargets(environment, poller);
+        this.admin = Admin.create(environment.client(ADMIN_CONFIG));
+        this.faultFactory = new FaultFactory(targets, admin, partitions);
+        this.log = log;
     }
 
     /** A fault under way. */
-    private static final class Open {
-        final Plan.Planned planned;
+    private static final class ActiveFault {
+        final FaultPlan.PlannedFault planned;
 
         @Nullable
         Fault fault;
 
         long beganNanos;
         long endedNanos;
-        boolean unmended;
-        String trouble = "";
+        boolean unrepaired;
+        String error = "";
 
-        Open(Plan.Planned planned) {
+        ActiveFault(FaultPlan.PlannedFault planned) {
             this.planned = planned;
         }
     }
 
-    private record Step(long atMs, Open open, boolean begin) {}
+    private record Step(long atMs, ActiveFault active, boolean begin) {}
 
     /**
-     * Returns false, and breaks nothing more, once a cluster that is left in peace is not whole after {@code peace}: a
+     * Returns false, and breaks nothing more, once a cluster that is left in peace is not whole after {@code recoveryTimeout}: a
      * later fault could free what is stuck, and hide it.
      */
-    public boolean run(Plan plan, Duration time, Duration peace) throws InterruptedException {
+    public boolean run(FaultPlan plan, Duration time, Duration recoveryTimeout) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
-        for (Plan.Round round : plan.rounds()) {
+        for (FaultPlan.Round round : plan.rounds()) {
             if (System.nanoTime() >= end) {
                 break;
             }
-            if (!run(round, peace)) {
+            if (!run(round, recoveryTimeout)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean run(Plan.Round round, Duration peace) throws InterruptedException {
-        boolean wholeBefore = watcher.wholeNow();
+    private boolean run(FaultPlan.Round round, Duration recoveryTimeout) throws InterruptedException {
+        boolean healthyBefore = poller.isHealthyNow();
         long start = System.nanoTime();
         var steps = new ArrayList<Step>();
-        for (Plan.Planned planned : round.faults()) {
-            var open = new Open(planned);
-            steps.add(new Step(planned.afterMs(), open, true));
-            steps.add(new Step(planned.afterMs() + planned.holdMs(), open, false));
+        for (FaultPlan.PlannedFault planned : round.faults()) {
+            var active = new ActiveFault(planned);
+            steps.add(new Step(planned.afterMs(), active, true));
+            steps.add(new Step(planned.afterMs() + planned.holdMs(), active, false));
         }
         steps.sort(Comparator.comparingLong(Step::atMs));
         for (Step step : steps) {
             TimeUnit.NANOSECONDS.sleep(start + step.atMs * 1_000_000 - System.nanoTime());
             if (step.begin) {
-                begin(step.open);
+                begin(step.active);
             } else {
-                end(step.open);
+                end(step.active);
             }
         }
         // What an administrator could not undo while something else was broken.
-        steps.stream().filter(step -> step.begin && step.open.unmended).forEach(step -> end(step.open));
-        revive(
+        steps.stream().filter(step -> step.begin && step.active.unrepaired).forEach(step -> end(step.active));
+        restartCrashedNodes(
                 round,
                 steps.stream()
                         .filter(Step::begin)
-                        .map(s -> s.open.fault)
+                        .map(s -> s.active.fault)
                         .filter(Objects::nonNull)
                         .toList());
-        boolean whole = round.peaceful() && watcher.awaitWhole(peace);
+        boolean healthy = round.awaitRecovery() && poller.awaitHealthy(recoveryTimeout);
         TimeUnit.MILLISECONDS.sleep(round.restMs());
-        long over = System.nanoTime();
-        List<Open> begun = steps.stream()
+        long nextFaultNanos = System.nanoTime();
+        List<ActiveFault> injected = steps.stream()
                 .filter(Step::begin)
-                .map(Step::open)
+                .map(Step::active)
                 .filter(this::happened)
                 .toList();
-        for (Open open : begun) {
-            Fault fault = open.fault;
+        for (ActiveFault active : injected) {
+            Fault fault = active.fault;
             done.add(new FaultRecord(
-                    open.planned.kind(),
+                    active.planned.kind(),
                     fault == null ? "nobody" : fault.target(),
-                    open.beganNanos,
-                    open.endedNanos,
-                    over,
-                    whole,
-                    begun.size() == 1 && wholeBefore,
-                    open.trouble));
+                    active.beganNanos,
+                    active.endedNanos,
+                    nextFaultNanos,
+                    healthy,
+                    injected.size() == 1 && healthyBefore,
+                    active.error));
         }
-        return whole || !round.peaceful();
+        return healthy || !round.awaitRecovery();
     }
 
-    private boolean happened(Open open) {
-        return open.fault != null;
+    private boolean happened(ActiveFault active) {
+        return active.fault != null;
     }
 
-    private void begin(Open open) {
-        Fault fault = choice.choose(open.planned).orElse(null);
+    private void begin(ActiveFault active) {
+        Fault fault = faultFactory.choose(active.planned).orElse(null);
         if (fault == null) {
-            say.accept(open.planned.kind().title() + ": nobody fits");
+            log.accept(active.planned.kind().title() + ": nobody fits");
             return;
         }
-        open.fault = fault;
-        open.beganNanos = System.nanoTime();
-        say.accept("%s: %s, for %d ms".formatted(open.planned.kind().title(), fault.target(), open.planned.holdMs()));
-        attempt(open, fault::begin);
+        active.fault = fault;
+        active.beganNanos = System.nanoTime();
+        log.accept("%s: %s, for %d ms".formatted(active.planned.kind().title(), fault.target(), active.planned.holdMs()));
+        attempt(active, fault::begin);
     }
 
-    private void end(Open open) {
-        Fault fault = open.fault;
+    private void end(ActiveFault active) {
+        Fault fault = active.fault;
         if (fault != null) {
-            open.unmended = !attempt(open, fault::end);
-            open.endedNanos = System.nanoTime();
+            active.unrepaired = !attempt(active, fault::end);
+            active.endedNanos = System.nanoTime();
         }
     }
 
@@ -158,37 +158,37 @@ public final class Nemesis implements AutoCloseable {
     }
 
     /** An administrator may be refused in a broken cluster: that is noted and no failure. */
-    private boolean attempt(Open open, Attempt attempt) {
+    private boolean attempt(ActiveFault active, Attempt attempt) {
         try {
             attempt.run();
             return true;
         } catch (Exception e) {
-            open.trouble = String.valueOf(e.getCause() == null ? e : e.getCause());
-            say.accept(open.planned.kind().title() + ": " + open.trouble);
+            active.error = String.valueOf(e.getCause() == null ? e : e.getCause());
+            log.accept(active.planned.kind().title() + ": " + active.error);
             return false;
         }
     }
 
     /** Starts what died by itself. */
-    private void revive(Plan.Round round, List<Fault> faults) {
-        for (Machine machine : patients.diedAlone()) {
+    private void restartCrashedNodes(FaultPlan.Round round, List<Fault> faults) {
+        for (ChaosNode node : targets.crashedNodes()) {
             boolean full = faults.stream()
-                    .anyMatch(f -> f instanceof DiskFaults.IllDisk ill
-                            && ill.how() == DiskFaults.Ill.FULL
-                            && ill.machine().id() == machine.id());
-            String death = "node %d ended by itself during %s"
+                    .anyMatch(f -> f instanceof DiskFaults.ImpairedDisk impaired
+                            && impaired.condition() == DiskFaults.DiskCondition.FULL
+                            && impaired.node().id() == node.id());
+            String crash = "node %d ended by itself during %s"
                     .formatted(
-                            machine.id(),
+                            node.id(),
                             round.faults().stream().map(f -> f.kind().title()).toList());
-            (full ? deathsOfFullDisks : deaths).add(death);
-            say.accept(death);
-            patients.start(machine);
+            (full ? diskFullCrashes : crashes).add(crash);
+            log.accept(crash);
+            targets.start(node);
         }
     }
 
     /** Counts the nodes that died since the last round as deaths, too. */
-    public void countTheDead() {
-        patients.diedAlone().forEach(m -> deaths.add("node %d was dead at the end".formatted(m.id())));
+    public void recordCrashedNodes() {
+        targets.crashedNodes().forEach(m -> crashes.add("node %d was dead at the end".formatted(m.id())));
     }
 
     public List<FaultRecord> faults() {
@@ -196,13 +196,13 @@ public final class Nemesis implements AutoCloseable {
     }
 
     /** Nodes that ended while their own disk was full, in words. */
-    public List<String> deathsOfFullDisks() {
-        return deathsOfFullDisks;
+    public List<String> diskFullCrashes() {
+        return diskFullCrashes;
     }
 
     /** Other nodes that ended though nobody killed them, in words. */
-    public List<String> deaths() {
-        return deaths;
+    public List<String> crashes() {
+        return crashes;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.Ground;
-import io.odradek.it.chaos.ground.Machine;
+import io.odradek.it.chaos.ground.ChaosEnvironment;
+import io.odradek.it.chaos.ground.ChaosNode;
 import java.util.List;
 
 /** Links cut. */
@@ -9,68 +9,68 @@ final class NetworkFaults {
     private NetworkFaults() {}
 
     /**
-     * @param to the node that no longer hears; {@link Ground#CLIENTS} is never one
+     * @param to the node that no longer hears; {@link ChaosEnvironment#CLIENTS} is never one
      */
-    record Way(int from, int to) {}
+    record Link(int from, int to) {}
 
     /** A node cut off from the others; clients reach it still, unless it is deaf to them too. */
-    record Alone(Patients patients, Machine machine, boolean deafToClients) implements Fault {
+    record IsolatedNode(FaultTargets targets, ChaosNode node, boolean blockClients) implements Fault {
         @Override
         public String target() {
-            return "node " + machine.id();
+            return "node " + node.id();
         }
 
         @Override
         public void begin() {
-            patients.take(machine);
-            patients.ground().isolate(machine.id());
-            if (deafToClients) {
-                patients.ground().deafen(machine.id(), Ground.CLIENTS);
+            targets.reserve(node);
+            targets.environment().isolate(node.id());
+            if (blockClients) {
+                targets.environment().dropTraffic(node.id(), ChaosEnvironment.CLIENTS);
             }
         }
 
         @Override
         public void end() {
-            patients.ground().rejoin(machine.id());
-            if (deafToClients) {
-                patients.ground().undeafen(machine.id(), Ground.CLIENTS);
+            targets.environment().rejoin(node.id());
+            if (blockClients) {
+                targets.environment().restoreTraffic(node.id(), ChaosEnvironment.CLIENTS);
             }
-            patients.giveBack(machine);
+            targets.release(node);
         }
     }
 
-    /** Every way of the list is cut; {@code patient} is taken meanwhile. */
-    record Cut(Patients patients, Machine patient, String target, List<Way> ways) implements Fault {
+    /** Every way of the list is cut; {@code reservedNode} is taken meanwhile. */
+    record CutLinks(FaultTargets targets, ChaosNode reservedNode, String target, List<Link> links) implements Fault {
         @Override
         public void begin() {
-            patients.take(patient);
-            ways.forEach(w -> patients.ground().deafen(w.to, w.from));
+            targets.reserve(reservedNode);
+            links.forEach(w -> targets.environment().dropTraffic(w.to, w.from));
         }
 
         @Override
         public void end() {
-            ways.forEach(w -> patients.ground().undeafen(w.to, w.from));
-            patients.giveBack(patient);
+            links.forEach(w -> targets.environment().restoreTraffic(w.to, w.from));
+            targets.release(reservedNode);
         }
     }
 
     /** Other nodes cannot reach the node's Kafka port; clients and the controller listener are unaffected. */
-    record KafkaPortBlocked(Patients patients, Machine machine) implements Fault {
+    record KafkaPortBlocked(FaultTargets targets, ChaosNode node) implements Fault {
         @Override
         public String target() {
-            return "node " + machine.id();
+            return "node " + node.id();
         }
 
         @Override
         public void begin() {
-            patients.take(machine);
-            patients.ground().blockKafkaPort(machine.id(), true);
+            targets.reserve(node);
+            targets.environment().blockKafkaPort(node.id(), true);
         }
 
         @Override
         public void end() {
-            patients.ground().blockKafkaPort(machine.id(), false);
-            patients.giveBack(machine);
+            targets.environment().blockKafkaPort(node.id(), false);
+            targets.release(node);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.Machine;
+import io.odradek.it.chaos.ground.ChaosNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Nodes killed, stopped and frozen; one, or all. */
 final class ProcessFaults {
-    private static final long GONE_MS = 60_000;
+    private static final long EXIT_TIMEOUT_MS = 60_000;
 
     /** Longest wait between the starts of nodes that went down together. */
     private static final int STAGGER_MS = 1_500;
@@ -17,41 +17,41 @@ final class ProcessFaults {
     private ProcessFaults() {}
 
     /** How a process ends. */
-    enum End {
+    enum StopMode {
         KILLED,
         TERMINATED
     }
 
     /** A node goes and comes back. */
-    record Gone(Patients patients, Machine machine, End how) implements Fault {
+    record StoppedNode(FaultTargets targets, ChaosNode node, StopMode mode) implements Fault {
         @Override
         public String target() {
-            return "node " + machine.id();
+            return "node " + node.id();
         }
 
         @Override
         public void begin() {
-            patients.take(machine);
-            patients.down(machine);
-            switch (how) {
-                case KILLED -> machine.kill();
-                case TERMINATED -> machine.terminate();
+            targets.reserve(node);
+            targets.markDown(node);
+            switch (mode) {
+                case KILLED -> node.kill();
+                case TERMINATED -> node.terminate();
             }
         }
 
         @Override
         public void end() {
             try {
-                awaitGone(List.of(machine));
+                awaitExit(List.of(node));
             } finally {
-                patients.start(machine);
-                patients.giveBack(machine);
+                targets.start(node);
+                targets.release(node);
             }
         }
     }
 
     /** All nodes go at once, and come back in any order. */
-    record AllGone(Patients patients, End how, Random random) implements Fault {
+    record StoppedCluster(FaultTargets targets, StopMode mode, Random random) implements Fault {
         @Override
         public String target() {
             return "all";
@@ -59,26 +59,26 @@ final class ProcessFaults {
 
         @Override
         public void begin() {
-            for (Machine machine : patients.all()) {
-                patients.take(machine);
-                patients.down(machine);
+            for (ChaosNode node : targets.all()) {
+                targets.reserve(node);
+                targets.markDown(node);
             }
-            switch (how) {
-                case KILLED -> patients.all().parallelStream().forEach(Machine::kill);
-                case TERMINATED -> patients.all().forEach(Machine::terminate);
+            switch (mode) {
+                case KILLED -> targets.all().parallelStream().forEach(ChaosNode::kill);
+                case TERMINATED -> targets.all().forEach(ChaosNode::terminate);
             }
         }
 
         @Override
         public void end() throws InterruptedException {
             try {
-                awaitGone(patients.all());
+                awaitExit(targets.all());
             } finally {
-                var order = new ArrayList<>(patients.all());
+                var order = new ArrayList<>(targets.all());
                 Collections.shuffle(order, random);
-                for (Machine machine : order) {
-                    patients.start(machine);
-                    patients.giveBack(machine);
+                for (ChaosNode node : order) {
+                    targets.start(node);
+                    targets.release(node);
                     TimeUnit.MILLISECONDS.sleep(random.nextInt(STAGGER_MS));
                 }
             }
@@ -86,58 +86,58 @@ final class ProcessFaults {
     }
 
     /** All nodes are killed at once, and all but one start again immediately. */
-    record LostInPowerCut(Patients patients, Machine machine) implements Fault {
+    record LostInPowerFailure(FaultTargets targets, ChaosNode node) implements Fault {
         @Override
         public String target() {
-            return "node " + machine.id();
+            return "node " + node.id();
         }
 
         @Override
         public void begin() {
-            patients.take(machine);
-            patients.all().forEach(patients::down);
-            patients.all().parallelStream().forEach(Machine::kill);
-            patients.all().stream().filter(other -> other.id() != machine.id()).forEach(patients::start);
+            targets.reserve(node);
+            targets.all().forEach(targets::markDown);
+            targets.all().parallelStream().forEach(ChaosNode::kill);
+            targets.all().stream().filter(other -> other.id() != node.id()).forEach(targets::start);
         }
 
         @Override
         public void end() {
-            patients.start(machine);
-            patients.giveBack(machine);
+            targets.start(node);
+            targets.release(node);
         }
     }
 
     /** Nodes stand still. */
-    record Frozen(Patients patients, List<Machine> machines) implements Fault {
+    record Frozen(FaultTargets targets, List<ChaosNode> nodes) implements Fault {
         @Override
         public String target() {
-            return machines.size() == 1 ? "node " + machines.getFirst().id() : "all";
+            return nodes.size() == 1 ? "node " + nodes.getFirst().id() : "all";
         }
 
         @Override
         public void begin() {
-            machines.forEach(patients::take);
-            machines.forEach(Machine::freeze);
+            nodes.forEach(targets::reserve);
+            nodes.forEach(ChaosNode::freeze);
         }
 
         @Override
         public void end() {
-            machines.forEach(Machine::thaw);
-            machines.forEach(patients::giveBack);
+            nodes.forEach(ChaosNode::thaw);
+            nodes.forEach(targets::release);
         }
     }
 
     /** Dead already is gone, too; a node that does not end by itself is killed and it is said. */
-    private static void awaitGone(List<Machine> machines) {
-        var stubborn = new ArrayList<Integer>();
-        for (Machine machine : machines) {
-            if (machine.alive() && !machine.awaitGone(GONE_MS)) {
-                stubborn.add(machine.id());
+    private static void awaitExit(List<ChaosNode> nodes) {
+        var hung = new ArrayList<Integer>();
+        for (ChaosNode node : nodes) {
+            if (node.alive() && !node.awaitStopped(EXIT_TIMEOUT_MS)) {
+                hung.add(node.id());
             }
         }
-        if (!stubborn.isEmpty()) {
+        if (!hung.isEmpty()) {
             throw new IllegalStateException(
-                    "nodes %s did not end within %d s of SIGTERM and were killed".formatted(stubborn, GONE_MS / 1_000));
+                    "nodes %s did not end within %d s of SIGTERM and were killed".formatted(hung, EXIT_TIMEOUT_MS / 1_000));
         }
     }
 }

@@ -40,11 +40,11 @@ final class Leftovers {
                 }
             }
             for (String line : Files.readAllLines(Path.of("/proc/mounts"))) {
-                String point = line.split(" ")[1];
-                if (isStale(point)) {
-                    Command.of("fsfreeze", "-u", point).run();
-                    Command.of("umount", "-l", point).run().ok();
-                    swept.add(point);
+                String mountPoint = line.split(" ")[1];
+                if (isStale(mountPoint)) {
+                    Command.of("fsfreeze", "-u", mountPoint).run();
+                    Command.of("umount", "-l", mountPoint).run().ok();
+                    swept.add(mountPoint);
                 }
             }
         } catch (IOException e) {

@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.ground;
 
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.Reaper;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,27 +16,27 @@ final class LoopDisks implements AutoCloseable {
 
     private static final String SIZE = "2G";
 
-    private final Path folder;
+    private final Path directory;
     private final int nodes;
-    private final Map<Integer, Background> slowing = new HashMap<>();
+    private final Map<Integer, BackgroundProcess> slowing = new HashMap<>();
 
-    LoopDisks(Path folder, int nodes) {
-        this.folder = folder;
+    LoopDisks(Path directory, int nodes) {
+        this.directory = directory;
         this.nodes = nodes;
-        Reaper.atLast(removal());
+        Reaper.runAtExit(removal());
         for (int node = 1; node <= nodes; node++) {
             Shell.run("""
                     mkdir -p %1$s
                     truncate -s %3$s %2$s
                     mkfs.ext4 -q -F -m 0 %2$s
                     mount -o loop %2$s %1$s
-                    """.formatted(point(node), image(node), SIZE));
+                    """.formatted(mountPoint(node), image(node), SIZE));
         }
     }
 
     /** A log directory: not the mount point itself, where the file system has a folder too. */
     Path data(int node) {
-        return point(node).resolve("data");
+        return mountPoint(node).resolve("data");
     }
 
     void fill(int node) {
@@ -45,15 +45,15 @@ final class LoopDisks implements AutoCloseable {
                     free=$(df --output=avail -B1 %1$s | tail -1)
                     fallocate -l $((free > leave ? free - leave : 4096)) %1$s/ballast.$leave || true
                 done
-                """.formatted(point(node)));
+                """.formatted(mountPoint(node)));
     }
 
     void free(int node) {
-        Shell.run("rm -f %s/ballast.*".formatted(point(node)));
+        Shell.run("rm -f %s/ballast.*".formatted(mountPoint(node)));
     }
 
-    void stick(int node) {
-        Shell.run("fsfreeze -f " + point(node));
+    void hang(int node) {
+        Shell.run("fsfreeze -f " + mountPoint(node));
     }
 
     void slow(int node) {
@@ -61,41 +61,41 @@ final class LoopDisks implements AutoCloseable {
         String loop = """
                 trap 'ended=yes' TERM
                 while [ -z "$ended" ]; do fsfreeze -f %1$s; sleep 0.15; fsfreeze -u %1$s; sleep 0.05; done\
-                """.formatted(point(node));
+                """.formatted(mountPoint(node));
         slowing.put(
                 node,
-                Background.start(
-                        List.of("bash", "-c", loop), folder, Map.of(), folder.resolve("slow-" + node + ".log")));
+                BackgroundProcess.start(
+                        List.of("bash", "-c", loop), directory, Map.of(), directory.resolve("slow-" + node + ".log")));
     }
 
-    void smooth(int node) {
-        Background background = slowing.remove(node);
-        if (background != null) {
-            background.close();
+    void unblock(int node) {
+        BackgroundProcess backgroundProcess = slowing.remove(node);
+        if (backgroundProcess != null) {
+            backgroundProcess.close();
         }
-        Shell.run("fsfreeze -u %s 2>/dev/null || true".formatted(point(node)));
+        Shell.run("fsfreeze -u %s 2>/dev/null || true".formatted(mountPoint(node)));
     }
 
-    private Path point(int node) {
-        return folder.resolve(Leftovers.name("n" + node));
+    private Path mountPoint(int node) {
+        return directory.resolve(Leftovers.name("n" + node));
     }
 
     private Path image(int node) {
-        return folder.resolve("n" + node + ".img");
+        return directory.resolve("n" + node + ".img");
     }
 
     private String removal() {
         var line = new StringBuilder();
         for (int node = 1; node <= nodes; node++) {
             line.append("fsfreeze -u %1$s 2>/dev/null; umount -l %1$s 2>/dev/null; rmdir %1$s 2>/dev/null; rm -f %2$s; "
-                    .formatted(point(node), image(node)));
+                    .formatted(mountPoint(node), image(node)));
         }
         return line + "true";
     }
 
     @Override
     public void close() {
-        slowing.values().forEach(Background::close);
+        slowing.values().forEach(BackgroundProcess::close);
         slowing.clear();
         Shell.run("set +e; " + removal());
     }

@@ -21,20 +21,20 @@ final class Namespaces implements AutoCloseable {
     }
 
     /** Throws an {@link AssertionError} where the kernel does not let them be made. */
-    static Namespaces make(int nodes) {
-        var made = new Namespaces(nodes);
-        Reaper.atLast(made.removal());
+    static Namespaces create(int nodes) {
+        var namespaces = new Namespaces(nodes);
+        Reaper.runAtExit(namespaces.removal());
         try {
-            made.lay();
-            Shell.run("%s iptables -w -S INPUT".formatted(String.join(" ", made.launcher(1))));
-            return made;
+            namespaces.setUp();
+            Shell.run("%s iptables -w -S INPUT".formatted(String.join(" ", namespaces.launcher(1))));
+            return namespaces;
         } catch (AssertionError e) {
-            made.close();
+            namespaces.close();
             throw e;
         }
     }
 
-    private void lay() {
+    private void setUp() {
         var lines = new StringBuilder();
         String hub = hub();
         lines.append("ip netns add ").append(hub).append('\n');
@@ -45,7 +45,7 @@ final class Namespaces implements AutoCloseable {
                 ip -n %2$s link set clients master br0 up
                 ip addr add %3$s/24 dev %1$s
                 ip link set %1$s up
-                """.formatted(outside(), hub, address(Ground.CLIENTS)));
+                """.formatted(hostInterface(), hub, address(ChaosEnvironment.CLIENTS)));
         for (int node = 1; node <= nodes; node++) {
             lines.append("""
                     ip netns add %1$s
@@ -60,7 +60,7 @@ final class Namespaces implements AutoCloseable {
     }
 
     String address(int node) {
-        return subnet + "." + (node == Ground.CLIENTS ? 254 : node);
+        return subnet + "." + (node == ChaosEnvironment.CLIENTS ? 254 : node);
     }
 
     /** The words before a command that runs on the node's network; they become the command. */
@@ -68,11 +68,11 @@ final class Namespaces implements AutoCloseable {
         return List.of("nsenter", "--net=/run/netns/" + name(node));
     }
 
-    void deafen(int node, int from) {
+    void dropTraffic(int node, int from) {
         Shell.run(filter(node, "-I", from));
     }
 
-    void undeafen(int node, int from) {
+    void restoreTraffic(int node, int from) {
         Shell.run("while %s 2>/dev/null; do :; done".formatted(filter(node, "-D", from)));
     }
 
@@ -98,7 +98,7 @@ final class Namespaces implements AutoCloseable {
     }
 
     /** A link's name has at most 15 letters. */
-    private static String outside() {
+    private static String hostInterface() {
         return "odc" + ProcessHandle.current().pid();
     }
 
@@ -108,7 +108,7 @@ final class Namespaces implements AutoCloseable {
             line.append("; ip netns del %s 2>/dev/null".formatted(name(node)));
         }
         // A link goes with its other end, but only when the kernel gets round to it.
-        return line + "; ip link del " + outside() + " 2>/dev/null; true";
+        return line + "; ip link del " + hostInterface() + " 2>/dev/null; true";
     }
 
     @Override

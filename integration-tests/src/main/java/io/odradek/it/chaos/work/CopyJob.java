@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.work;
 
-import io.odradek.it.history.Copy;
+import io.odradek.it.history.PartitionCopy;
 import io.odradek.it.history.Partition;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 final class CopyJob {
     private final String from;
     private final String to;
-    private final Progress progress = new Progress();
+    private final ReadProgress progress = new ReadProgress();
     private final List<Map<Long, Long>> origins;
 
     CopyJob(String from, String to, int partitions) {
@@ -35,7 +35,7 @@ final class CopyJob {
     }
 
     /** How far the copies are committed. */
-    Progress progress() {
+    ReadProgress progress() {
         return progress;
     }
 
@@ -44,9 +44,9 @@ final class CopyJob {
         origins.get(partition).put(value, offset);
     }
 
-    List<Copy> copies() {
+    List<PartitionCopy> copies() {
         return IntStream.range(0, origins.size())
-                .mapToObj(p -> new Copy(new Partition(from, p), target(p), origins.get(p)))
+                .mapToObj(p -> new PartitionCopy(new Partition(from, p), target(p), origins.get(p)))
                 .toList();
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.it.chaos.work;
 
 import io.odradek.it.history.Partition;
 import io.odradek.it.history.Transaction;
-import io.odradek.it.history.Writer;
+import io.odradek.it.history.WriterHistory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +17,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** An idempotent producer that sends to each of its partitions at an even pace. */
 final class PacedProducer implements AutoCloseable {
     /** More than {@code delivery.timeout.ms}. */
-    private static final Duration LAST_ANSWER = Duration.ofMinutes(3);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(3);
 
     private final KafkaProducer<byte[], byte[]> producer;
-    private final List<Writer> writers;
-    private final long pauseNanos;
-    private final Recorder recorder;
+    private final List<WriterHistory> writers;
+    private final long intervalNanos;
+    private final HistoryRecorder recorder;
     private final String name;
     private final Thread thread;
     private volatile boolean stopping;
@@ -31,13 +31,13 @@ final class PacedProducer implements AutoCloseable {
      * @param settings beside the client's defaults
      */
     PacedProducer(
-            String name, Map<String, Object> settings, List<Partition> partitions, int perSecond, Recorder recorder) {
+            String name, Map<String, Object> settings, List<Partition> partitions, int perSecond, HistoryRecorder recorder) {
         this.name = name;
         var all = new HashMap<>(settings);
         all.put("client.id", name);
         this.producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
         this.writers = partitions.stream().map(p -> recorder.writer(name, p)).toList();
-        this.pauseNanos = 1_000_000_000L / perSecond;
+        this.intervalNanos = 1_000_000_000L / perSecond;
         this.recorder = recorder;
         this.thread = Thread.ofPlatform().daemon(true).name(name).start(this::run);
     }
@@ -46,37 +46,37 @@ final class PacedProducer implements AutoCloseable {
         try {
             long due = System.nanoTime();
             while (!stopping) {
-                for (Writer writer : writers) {
+                for (WriterHistory writer : writers) {
                     send(producer, writer, Transaction.NONE);
                 }
                 // After a long wait in send the lost time is not made up for: no bursts.
-                due = Math.max(due + pauseNanos, System.nanoTime() - pauseNanos);
+                due = Math.max(due + intervalNanos, System.nanoTime() - intervalNanos);
                 LockSupport.parkNanos(due - System.nanoTime());
             }
         } catch (RuntimeException e) {
-            recorder.trouble(name + " failed: " + e);
+            recorder.addFailure(name + " failed: " + e);
         }
     }
 
     /** Sends the writer's next record and notes its fate when that is known; returns its number. */
-    static int send(KafkaProducer<byte[], byte[]> producer, Writer writer, int inTransaction) {
+    static int send(KafkaProducer<byte[], byte[]> producer, WriterHistory writer, int inTransaction) {
         int sequence = writer.begin(System.nanoTime(), inTransaction);
         byte[] value = Payload.encode(writer.id(), sequence);
         Partition to = writer.partition();
         var _ = producer.send(new ProducerRecord<>(to.topic(), to.number(), null, value), (metadata, error) -> {
             if (error == null) {
                 writer.acknowledged(sequence, metadata.offset(), System.nanoTime());
-            } else if (isRefusal(error)) {
-                writer.refused(sequence, System.nanoTime());
+            } else if (isDefiniteFailure(error)) {
+                writer.rejected(sequence, System.nanoTime());
             } else {
                 // Any other error may come after the record was appended.
-                writer.givenUp(sequence, System.nanoTime());
+                writer.expired(sequence, System.nanoTime());
             }
         });
         return sequence;
     }
 
-    private static boolean isRefusal(Exception error) {
+    private static boolean isDefiniteFailure(Exception error) {
         return error instanceof RecordTooLargeException || error instanceof InvalidTopicException;
     }
 
@@ -88,7 +88,7 @@ final class PacedProducer implements AutoCloseable {
     @Override
     public void close() {
         stop();
-        Clients.join(thread);
-        Clients.close(producer, LAST_ANSWER);
+        ClientShutdown.join(thread);
+        ClientShutdown.close(producer, CLOSE_TIMEOUT);
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.work;
 
-import io.odradek.it.history.Value;
+import io.odradek.it.history.RecordId;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -26,16 +26,16 @@ final class Payload {
         return bytes;
     }
 
-    /** The {@link Value}, or {@link Value#CORRUPT}. */
+    /** The {@link RecordId}, or {@link RecordId#CORRUPT}. */
     static long decode(byte[] bytes) {
         if (bytes.length < HEADER) {
-            return Value.CORRUPT;
+            return RecordId.CORRUPT;
         }
         var buffer = ByteBuffer.wrap(bytes);
         int writer = buffer.getInt(0);
         int sequence = buffer.getInt(4);
-        boolean sound = buffer.getInt(8) == checksum(bytes) && writer >= 0 && sequence >= 0;
-        return sound ? Value.of(writer, sequence) : Value.CORRUPT;
+        boolean valid = buffer.getInt(8) == checksum(bytes) && writer >= 0 && sequence >= 0;
+        return valid ? RecordId.of(writer, sequence) : RecordId.CORRUPT;
     }
 
     private static int checksum(byte[] bytes) {

@@ -25,8 +25,8 @@ final class Polls {
         long now = System.nanoTime();
         var polls = new ArrayList<ReaderEvent.Poll>();
         for (TopicPartition partition : records.partitions()) {
-            List<ConsumerRecord<byte[], byte[]>> mine = records.records(partition);
-            polls.add(of(partition(partition), mine, now));
+            List<ConsumerRecord<byte[], byte[]>> partitionRecords = records.records(partition);
+            polls.add(of(partition(partition), partitionRecords, now));
         }
         return polls;
     }

@@ -1,7 +1,7 @@
 package io.odradek.it.chaos.work;
 
 import io.odradek.it.history.Partition;
-import io.odradek.it.history.Reader;
+import io.odradek.it.history.ReaderHistory;
 import io.odradek.it.history.ReaderEvent;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,29 +21,29 @@ final class SteadyReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** Of that many polls one is followed by a jump. */
-    private static final int JUMPS = 20;
+    private static final int POLLS_PER_SEEK = 20;
 
     /** How far a jump goes back, at most. */
-    private static final int FARTHEST = 1_000;
+    private static final int MAX_REWIND = 1_000;
 
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final List<TopicPartition> partitions;
-    private final Reader reader;
-    private final Recorder recorder;
-    private final boolean restless;
+    private final ReaderHistory reader;
+    private final HistoryRecorder recorder;
+    private final boolean rewinds;
     private final Random random;
-    private final Progress progress = new Progress();
+    private final ReadProgress progress = new ReadProgress();
     private final Thread thread;
     private volatile boolean stopping;
-    private volatile boolean calm;
+    private volatile boolean rewindsDisabled;
 
     SteadyReader(
             String name,
             Map<String, Object> settings,
             List<Partition> partitions,
-            boolean restless,
+            boolean rewinds,
             long seed,
-            Recorder recorder) {
+            HistoryRecorder recorder) {
         var all = new HashMap<>(settings);
         all.put("client.id", name);
         // An offset the cluster calls out of range is a finding, not a reason to start elsewhere.
@@ -55,10 +55,10 @@ final class SteadyReader implements AutoCloseable {
         this.reader = recorder.reader(
                 name,
                 "read_committed".equals(all.get("isolation.level"))
-                        ? Reader.Isolation.READ_COMMITTED
-                        : Reader.Isolation.READ_UNCOMMITTED);
+                        ? ReaderHistory.Isolation.READ_COMMITTED
+                        : ReaderHistory.Isolation.READ_UNCOMMITTED);
         this.recorder = recorder;
-        this.restless = restless;
+        this.rewinds = rewinds;
         this.random = new Random(seed);
         this.thread = Thread.ofPlatform().daemon(true).name(name).start(this::run);
     }
@@ -70,33 +70,33 @@ final class SteadyReader implements AutoCloseable {
             while (!stopping) {
                 for (ReaderEvent.Poll poll : Polls.of(consumer.poll(POLL))) {
                     reader.add(poll);
-                    progress.note(poll);
+                    progress.update(poll);
                 }
-                if (restless && !calm && random.nextInt(JUMPS) == 0) {
-                    jump();
+                if (rewinds && !rewindsDisabled && random.nextInt(POLLS_PER_SEEK) == 0) {
+                    rewind();
                 }
             }
         } catch (WakeupException stopped) {
             // As asked.
         } catch (RuntimeException e) {
-            recorder.trouble(reader.name() + " failed: " + e);
+            recorder.addFailure(reader.name() + " failed: " + e);
         }
     }
 
-    private void jump() {
+    private void rewind() {
         TopicPartition to = partitions.get(random.nextInt(partitions.size()));
         long next = progress.next(Polls.partition(to));
-        long offset = Math.max(0, next - random.nextInt(FARTHEST));
+        long offset = Math.max(0, next - random.nextInt(MAX_REWIND));
         consumer.seek(to, offset);
-        reader.add(new ReaderEvent.Moved(System.nanoTime(), Polls.partition(to), "sought offset " + offset));
+        reader.add(new ReaderEvent.PositionReset(System.nanoTime(), Polls.partition(to), "sought offset " + offset));
     }
 
     /** No more jumps, so that it gets to the end. */
-    void calmDown() {
-        calm = true;
+    void stopRewinding() {
+        rewindsDisabled = true;
     }
 
-    Progress progress() {
+    ReadProgress progress() {
         return progress;
     }
 
@@ -104,6 +104,6 @@ final class SteadyReader implements AutoCloseable {
     public void close() {
         stopping = true;
         consumer.wakeup();
-        Clients.join(thread);
+        ClientShutdown.join(thread);
     }
 }

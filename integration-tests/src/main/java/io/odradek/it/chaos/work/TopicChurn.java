@@ -2,7 +2,7 @@ package io.odradek.it.chaos.work;
 
 import io.odradek.it.history.Partition;
 import io.odradek.it.history.Transaction;
-import io.odradek.it.history.Writer;
+import io.odradek.it.history.WriterHistory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,16 +25,16 @@ final class TopicChurn implements AutoCloseable {
     private static final int RECORDS = 150;
 
     /** Longer than faults without a pause keep a cluster from being whole. */
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final String name;
     private final Map<String, Object> settings;
-    private final Recorder recorder;
-    private final AtomicInteger lives = new AtomicInteger();
+    private final HistoryRecorder recorder;
+    private final AtomicInteger topicCount = new AtomicInteger();
     private final Thread thread;
     private volatile boolean stopping;
 
-    TopicChurn(String name, Map<String, Object> settings, Recorder recorder) {
+    TopicChurn(String name, Map<String, Object> settings, HistoryRecorder recorder) {
         this.name = name;
         this.settings = Map.copyOf(settings);
         this.recorder = recorder;
@@ -44,34 +44,34 @@ final class TopicChurn implements AutoCloseable {
     private void run() {
         try (Admin admin = Admin.create(settings)) {
             while (!stopping) {
-                live(admin, name + "-" + lives.incrementAndGet());
+                runCycle(admin, name + "-" + topicCount.incrementAndGet());
             }
         } catch (ExecutionException | RuntimeException e) {
-            recorder.trouble(name + "-" + lives.get() + " failed: " + e);
+            recorder.addFailure(name + "-" + topicCount.get() + " failed: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void live(Admin admin, String topic) throws ExecutionException, InterruptedException {
+    private void runCycle(Admin admin, String topic) throws ExecutionException, InterruptedException {
         create(admin, topic);
         var partitions = IntStream.range(0, PARTITIONS)
                 .mapToObj(n -> new Partition(topic, n))
                 .toList();
         fill(topic, partitions);
-        new WholeTopic(settings).read(partitions, PATIENCE).forEach(recorder::last);
+        new FullTopicReader(settings).read(partitions, TIMEOUT).forEach(recorder::last);
         delete(admin, topic);
     }
 
     private void fill(String topic, List<Partition> partitions) throws InterruptedException {
-        var mine = new HashMap<>(settings);
-        mine.put("client.id", "producer-of-" + topic);
+        var config = new HashMap<>(settings);
+        config.put("client.id", "producer-of-" + topic);
         var bytes = new ByteArraySerializer();
-        List<Writer> writers = partitions.stream()
+        List<WriterHistory> writers = partitions.stream()
                 .map(p -> recorder.writer("producer-of-" + topic, p))
                 .toList();
         // Closing waits for every answer.
-        try (var producer = new KafkaProducer<>(mine, bytes, bytes)) {
+        try (var producer = new KafkaProducer<>(config, bytes, bytes)) {
             for (int i = 0; i < RECORDS; i++) {
                 writers.forEach(w -> PacedProducer.send(producer, w, Transaction.NONE));
                 TimeUnit.MILLISECONDS.sleep(10);
@@ -82,11 +82,11 @@ final class TopicChurn implements AutoCloseable {
     /** A request that timed out may have been obeyed. */
     private static void create(Admin admin, String topic) throws ExecutionException, InterruptedException {
         var wanted = new NewTopic(topic, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2"));
-        insist(() -> admin.createTopics(List.of(wanted)).all().get(), TopicExistsException.class);
+        retryUntilDone(() -> admin.createTopics(List.of(wanted)).all().get(), TopicExistsException.class);
     }
 
     private static void delete(Admin admin, String topic) throws ExecutionException, InterruptedException {
-        insist(() -> admin.deleteTopics(List.of(topic)).all().get(), UnknownTopicOrPartitionException.class);
+        retryUntilDone(() -> admin.deleteTopics(List.of(topic)).all().get(), UnknownTopicOrPartitionException.class);
     }
 
     private interface Request {
@@ -94,9 +94,9 @@ final class TopicChurn implements AutoCloseable {
     }
 
     /** Again and again until it is done, or an answer says that it was. */
-    private static void insist(Request request, Class<? extends KafkaException> done)
+    private static void retryUntilDone(Request request, Class<? extends KafkaException> done)
             throws ExecutionException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 request.send();
@@ -113,8 +113,8 @@ final class TopicChurn implements AutoCloseable {
         }
     }
 
-    int lives() {
-        return lives.get();
+    int topicCount() {
+        return topicCount.get();
     }
 
     void stop() {
@@ -125,6 +125,6 @@ final class TopicChurn implements AutoCloseable {
     @Override
     public void close() {
         stop();
-        Clients.join(thread);
+        ClientShutdown.join(thread);
     }
 }

@@ -1,9 +1,9 @@
 package io.odradek.it.chaos.work;
 
-import io.odradek.it.chaos.ground.Ground;
-import io.odradek.it.history.Group;
+import io.odradek.it.chaos.ground.ChaosEnvironment;
+import io.odradek.it.history.GroupHistory;
 import io.odradek.it.history.Partition;
-import io.odradek.it.history.Writer;
+import io.odradek.it.history.WriterHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,18 +25,18 @@ public final class Workload implements AutoCloseable {
     private static final Duration CATCH_UP = Duration.ofMinutes(1);
     private static final Duration LAST_READ = Duration.ofMinutes(2);
 
-    private final Ground ground;
-    private final Recorder recorder = new Recorder();
+    private final ChaosEnvironment environment;
+    private final HistoryRecorder recorder = new HistoryRecorder();
     private final List<PacedProducer> producers = new ArrayList<>();
     private final List<SteadyReader> readers = new ArrayList<>();
-    private final List<GroupSeat> seats = new ArrayList<>();
-    private final Map<String, Progress> groups = new HashMap<>();
+    private final List<GroupMemberSlot> memberSlots = new ArrayList<>();
+    private final Map<String, ReadProgress> groups = new HashMap<>();
     private final TopicChurn churn;
-    private final MixedSizes mixed;
-    private final Copying copying;
+    private final MixedSizeProducers mixed;
+    private final ExactlyOnceWorkload exactlyOnce;
 
-    private Workload(Ground ground, long seed) {
-        this.ground = ground;
+    private Workload(ChaosEnvironment environment, long seed) {
+        this.environment = environment;
         producer("producer-1", Map.of());
         producer("producer-2", Map.of("compression.type", "lz4"));
         // Gives records up, so that some have an unknown fate.
@@ -49,37 +49,37 @@ public final class Workload implements AutoCloseable {
         // fault comes first, and the group never completes a rebalance.
         group("classic-group", Map.of("group.protocol", "classic", "session.timeout.ms", "10000"), seed + 2);
         group("consumer-group", Map.of("group.protocol", "consumer"), seed + 10);
-        churn = new TopicChurn("churn", ground.client(Map.of()), recorder);
-        mixed = new MixedSizes(ground.client(Map.of()), seed + 20, recorder);
-        copying = new Copying(ground, seed + 30, recorder);
+        churn = new TopicChurn("churn", environment.client(Map.of()), recorder);
+        mixed = new MixedSizeProducers(environment.client(Map.of()), seed + 20, recorder);
+        exactlyOnce = new ExactlyOnceWorkload(environment, seed + 30, recorder);
     }
 
     /** Creates the topic and lets every client begin. */
-    public static Workload start(Ground ground, long seed) throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(ground.client(Map.of()))) {
+    public static Workload start(ChaosEnvironment environment, long seed) throws ExecutionException, InterruptedException {
+        try (Admin admin = Admin.create(environment.client(Map.of()))) {
             var topic = new NewTopic(TOPIC, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2"));
             admin.createTopics(List.of(topic)).all().get();
-            MixedSizes.createTopic(admin);
-            Copying.createTopics(admin);
+            MixedSizeProducers.createTopic(admin);
+            ExactlyOnceWorkload.createTopics(admin);
         }
-        return new Workload(ground, seed);
+        return new Workload(environment, seed);
     }
 
     private void producer(String name, Map<String, Object> settings) {
-        producers.add(new PacedProducer(name, ground.client(settings), steady(), ROUNDS_PER_SECOND, recorder));
+        producers.add(new PacedProducer(name, environment.client(settings), steady(), ROUNDS_PER_SECOND, recorder));
     }
 
-    private void reader(String name, boolean restless, long seed) {
-        readers.add(new SteadyReader(name, ground.client(Map.of()), steady(), restless, seed, recorder));
+    private void reader(String name, boolean rewinds, long seed) {
+        readers.add(new SteadyReader(name, environment.client(Map.of()), steady(), rewinds, seed, recorder));
     }
 
     private void group(String name, Map<String, Object> settings, long seed) {
-        Group group = recorder.group(name);
-        Progress progress = new Progress();
+        GroupHistory group = recorder.group(name);
+        ReadProgress progress = new ReadProgress();
         groups.put(name, progress);
-        for (int seat = 1; seat <= 2; seat++) {
-            seats.add(new GroupSeat(
-                    name + "/" + seat, ground.client(settings), TOPIC, group, progress, seed + seat, recorder));
+        for (int slot = 1; slot <= 2; slot++) {
+            memberSlots.add(new GroupMemberSlot(
+                    name + "/" + slot, environment.client(settings), TOPIC, group, progress, seed + slot, recorder));
         }
     }
 
@@ -94,27 +94,27 @@ public final class Workload implements AutoCloseable {
         return steady().stream().map(Polls::topicPartition).toList();
     }
 
-    public Recorder recorder() {
+    public HistoryRecorder recorder() {
         return recorder;
     }
 
     /** When which partition took records of mixed sizes. */
-    public List<Writer> mixedSizes() {
+    public List<WriterHistory> mixedSizes() {
         return mixed.writers();
     }
 
     /** How many topics were created, and all but the last deleted. */
     public int topicsCreated() {
-        return churn.lives();
+        return churn.topicCount();
     }
 
     /**
      * Ends writing, lets every reader get to the end, reads all once more. The cluster is mended by
-     * now: who does not get there, all of them within {@code patience}, is in trouble.
+     * now: who does not get there, all of them within {@code timeout}, is in trouble.
      */
-    public void finish(Duration patience) throws InterruptedException {
-        if (!Clients.end(this::readToTheEnd, patience)) {
-            recorder.trouble("the clients were given up after %d s".formatted(patience.toSeconds()));
+    public void finish(Duration timeout) throws InterruptedException {
+        if (!ClientShutdown.end(this::readToTheEnd, timeout)) {
+            recorder.addFailure("the clients were given up after %d s".formatted(timeout.toSeconds()));
         }
     }
 
@@ -122,16 +122,16 @@ public final class Workload implements AutoCloseable {
         mixed.close();
         producers.forEach(PacedProducer::stop);
         churn.stop();
-        copying.stop();
+        exactlyOnce.stop();
         producers.forEach(PacedProducer::close);
-        readers.forEach(SteadyReader::calmDown);
-        seats.forEach(GroupSeat::calmDown);
+        readers.forEach(SteadyReader::stopRewinding);
+        memberSlots.forEach(GroupMemberSlot::stopChurn);
         var all = new HashMap<>(groups);
         for (int i = 0; i < readers.size(); i++) {
             all.put("reader " + (i + 1), readers.get(i).progress());
         }
-        LastWord.on(steady(), ground.client(Map.of()), LAST_READ, recorder).await(all, CATCH_UP);
-        copying.finish(CATCH_UP);
+        FinalRead.perform(steady(), environment.client(Map.of()), LAST_READ, recorder).await(all, CATCH_UP);
+        exactlyOnce.finish(CATCH_UP);
         closeAll();
     }
 
@@ -139,7 +139,7 @@ public final class Workload implements AutoCloseable {
     @Override
     public void close() {
         try {
-            var _ = Clients.end(this::closeAll, Duration.ZERO);
+            var _ = ClientShutdown.end(this::closeAll, Duration.ZERO);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -149,9 +149,9 @@ public final class Workload implements AutoCloseable {
         mixed.close();
         producers.forEach(PacedProducer::close);
         readers.forEach(SteadyReader::close);
-        seats.forEach(GroupSeat::stop);
-        seats.forEach(GroupSeat::close);
+        memberSlots.forEach(GroupMemberSlot::stop);
+        memberSlots.forEach(GroupMemberSlot::close);
         churn.close();
-        copying.close();
+        exactlyOnce.close();
     }
 }

@@ -2,30 +2,30 @@ package io.odradek.it.chaos.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.it.history.Value;
+import io.odradek.it.history.RecordId;
 import org.junit.jupiter.api.Test;
 
 /** A value says who sent it, or that it is broken. */
 final class PayloadTest {
     @Test
-    void whatIsWrittenIsRead() {
+    void payloadRoundTrips() {
         for (int sequence = 0; sequence < 1_000; sequence++) {
-            assertEquals(Value.of(3, sequence), Payload.decode(Payload.encode(3, sequence)));
+            assertEquals(RecordId.of(3, sequence), Payload.decode(Payload.encode(3, sequence)));
         }
     }
 
     @Test
-    void everyFlippedBitIsSeen() {
+    void everyFlippedBitIsDetected() {
         byte[] bytes = Payload.encode(1, 2);
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             bytes[bit / 8] ^= (byte) (1 << bit % 8);
-            assertEquals(Value.CORRUPT, Payload.decode(bytes), "bit " + bit);
+            assertEquals(RecordId.CORRUPT, Payload.decode(bytes), "bit " + bit);
             bytes[bit / 8] ^= (byte) (1 << bit % 8);
         }
     }
 
     @Test
-    void aValueCutShortIsCorrupt() {
-        assertEquals(Value.CORRUPT, Payload.decode(new byte[5]));
+    void truncatedValueIsCorrupt() {
+        assertEquals(RecordId.CORRUPT, Payload.decode(new byte[5]));
     }
 }

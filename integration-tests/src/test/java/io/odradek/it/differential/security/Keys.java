@@ -29,8 +29,8 @@ final class Keys {
     private final KeyStore keys;
     private final TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
 
-    Keys(Path folder) throws IOException, GeneralSecurityException {
-        all = folder.resolve("all.p12");
+    Keys(Path directory) throws IOException, GeneralSecurityException {
+        all = directory.resolve("all.p12");
         generate("ca", "CN=CA", "-ext", "bc:c");
         generate("node", "CN=node", "-signer", "ca", "-ext", "san=dns:localhost,ip:127.0.0.1");
         generate("admin", "CN=admin", "-signer", "ca");
@@ -41,16 +41,16 @@ final class Keys {
         for (String type : List.of("jks", "pkcs12")) {
             KeyStore node = emptyStore(type);
             node.setKeyEntry("node", key("node"), PASSWORD.toCharArray(), chain("node"));
-            save(node, folder.resolve("node." + type));
+            save(node, directory.resolve("node." + type));
             KeyStore authorities = emptyStore(type);
             authorities.setCertificateEntry("ca", chain("ca")[0]);
-            save(authorities, folder.resolve("trust." + type));
+            save(authorities, directory.resolve("trust." + type));
             trust.init(authorities);
         }
         String authority = pem("CERTIFICATE", chain("ca")[0].getEncoded());
-        Files.writeString(folder.resolve("trust.pem"), authority);
+        Files.writeString(directory.resolve("trust.pem"), authority);
         Files.writeString(
-                folder.resolve("node.pem"),
+                directory.resolve("node.pem"),
                 pem("PRIVATE KEY", key("node").getEncoded())
                         + pem("CERTIFICATE", chain("node")[0].getEncoded())
                         + authority);

@@ -22,11 +22,11 @@ record Prober(Keys keys, Map<String, String> tokens) {
     /**
      * What one client got.
      *
-     * @param refusal why it was not admitted; empty if it was
+     * @param rejection why it was not admitted; empty if it was
      */
-    record Access(String refusal, Set<Operation> allowed) {
+    record Access(String rejection, Set<Operation> allowed) {
         boolean admitted() {
-            return refusal.isEmpty();
+            return rejection.isEmpty();
         }
 
         boolean sameAs(Access other) {
@@ -36,7 +36,7 @@ record Prober(Keys keys, Map<String, String> tokens) {
         /** How this, Odradek's, differs from Apache Kafka's. */
         String describeAgainst(Access apache) {
             if (admitted() != apache.admitted()) {
-                return admitted() ? "only Odradek admits; " + apache.refusal : "only Apache Kafka admits; " + refusal;
+                return admitted() ? "only Odradek admits; " + apache.rejection : "only Apache Kafka admits; " + rejection;
             }
             return "only Odradek allows %s, only Apache Kafka %s".formatted(without(apache), apache.without(this));
         }
@@ -48,19 +48,19 @@ record Prober(Keys keys, Map<String, String> tokens) {
 
     Access probe(Client client, int port) throws GeneralSecurityException {
         Set<Operation> allowed = EnumSet.noneOf(Operation.class);
-        boolean answered = false;
+        boolean responded = false;
         try (var connection = new ClientConnection(client, port)) {
             connection.authenticate(keys, tokens);
             for (Operation operation : Operation.values()) {
                 if (operation.isAllowed(connection)) {
                     allowed.add(operation);
                 }
-                answered = true;
+                responded = true;
             }
         } catch (SocketTimeoutException e) {
             throw new AssertionError("port " + port + " neither answered nor closed the connection of " + client, e);
         } catch (IOException e) {
-            if (!answered) {
+            if (!responded) {
                 return new Access(e.toString(), allowed);
             }
         }
@@ -90,7 +90,7 @@ record Prober(Keys keys, Map<String, String> tokens) {
     }
 
     /** Whether a controller serves a peer that uses neither TLS nor SASL. Odradek's speaks gRPC, and Apache's the Kafka protocol. */
-    static boolean controllerAnswersPlaintext(int port, boolean grpc) {
+    static boolean controllerAcceptsPlaintext(int port, boolean grpc) {
         try (var connection = new ClientConnection(PLAINTEXT, port)) {
             if (grpc) {
                 return connection.speaksHttp2();

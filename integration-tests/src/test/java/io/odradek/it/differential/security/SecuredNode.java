@@ -1,7 +1,7 @@
 package io.odradek.it.differential.security;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Background;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
@@ -35,7 +35,7 @@ final class SecuredNode implements AutoCloseable {
     private final Path home;
     private final Path keys;
     private final String formatOutput;
-    private final @Nullable Background process;
+    private final @Nullable BackgroundProcess process;
 
     /** Formats the node and launches it. */
     SecuredNode(Distribution distribution, Scenario scenario, Path home, Path keys) throws IOException {
@@ -58,7 +58,7 @@ final class SecuredNode implements AutoCloseable {
         formatOutput = format.all();
         process = format.status() != 0
                 ? null
-                : Background.start(
+                : BackgroundProcess.start(
                         List.of(distribution.script("kafka-server-start.sh").toString(), config),
                         home,
                         environment,
@@ -67,7 +67,7 @@ final class SecuredNode implements AutoCloseable {
 
     /** Waits until the node serves, or has exited. */
     boolean starts() {
-        Background node = process;
+        BackgroundProcess node = process;
         if (node == null) {
             return false;
         }

@@ -31,7 +31,7 @@ final class SecurityDifferentialIT {
     private final Path work = Path.of(System.getProperty("it.work", "target/clusters"), "security")
             .toAbsolutePath();
     private final Path keys = work.resolve("keys");
-    private final ListedRefusals refusals = ListedRefusals.read();
+    private final DocumentedUnsupportedKeys refusals = DocumentedUnsupportedKeys.read();
     private final Prober prober;
 
     SecurityDifferentialIT() throws Exception {
@@ -101,8 +101,8 @@ final class SecurityDifferentialIT {
         List<Access> outcomes = new ArrayList<>();
         for (Listener listener : scenario.listeners()) {
             if (listener.name().equals(Scenario.CONTROLLER)) {
-                if (Prober.controllerAnswersPlaintext(apache.port(listener), false)
-                        != Prober.controllerAnswersPlaintext(odradek.port(listener), true)) {
+                if (Prober.controllerAcceptsPlaintext(apache.port(listener), false)
+                        != Prober.controllerAcceptsPlaintext(odradek.port(listener), true)) {
                     differences.add(listener + ": only one of the controllers serves a peer without TLS and SASL");
                 }
                 continue;

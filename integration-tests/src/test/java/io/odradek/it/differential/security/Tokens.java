@@ -28,9 +28,9 @@ final class Tokens {
     private Tokens() {}
 
     /** By description. */
-    static Map<String, String> issue(Path folder) throws IOException, JOSEException {
+    static Map<String, String> issue(Path directory) throws IOException, JOSEException {
         RSAKey key = key();
-        Files.writeString(folder.resolve("jwks.json"), new JWKSet(key.toPublicJWK()).toString());
+        Files.writeString(directory.resolve("jwks.json"), new JWKSet(key.toPublicJWK()).toString());
         long now = Instant.now().getEpochSecond();
         Map<String, String> tokens = new TreeMap<>();
         tokens.put("valid", sign(key, claims(now)));

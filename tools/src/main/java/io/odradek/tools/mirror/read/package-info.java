@@ -1,5 +1,5 @@
 /**
- * Asks the two clusters and reads their logs. All of it also runs on the client library 3.9 ({@code OldBrokers}), so it uses
+ * Asks the two clusters and reads their logs. All of it also runs on the client library 3.9 ({@code LegacyClientLauncher}), so it uses
  * nothing newer without asking first.
  */
 @NullMarked

@@ -38,11 +38,11 @@ final class KraftReplay {
             case KraftBeginTransaction.TYPE -> transaction = new ArrayList<>();
             case KraftAbortTransaction.TYPE -> transaction = null;
             case KraftEndTransaction.TYPE -> {
-                List<MetadataRecord> ended = Objects.requireNonNullElse(transaction, List.of());
+                List<MetadataRecord> completed = Objects.requireNonNullElse(transaction, List.of());
                 transaction = null;
-                ended.forEach(this::add);
+                completed.forEach(this::add);
             }
-            default -> FromKraft.read(type, version, in).ifPresent(this::add);
+            default -> KraftRecordDecoder.read(type, version, in).ifPresent(this::add);
         }
     }
 
@@ -52,19 +52,19 @@ final class KraftReplay {
         } else if (record.hasPartition()) {
             partitions.add(record);
         } else {
-            settle();
+            flushPartitions();
             replay.accept(record);
         }
     }
 
-    private void settle() {
+    private void flushPartitions() {
         partitions.sort(Comparator.comparingInt(record -> record.getPartition().getPartition()));
         partitions.forEach(replay::accept);
         partitions.clear();
     }
 
     List<MetadataRecord> snapshot() {
-        settle();
+        flushPartitions();
         return replay.snapshot();
     }
 }

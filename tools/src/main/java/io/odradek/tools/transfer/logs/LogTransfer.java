@@ -10,7 +10,7 @@ import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.segment.SegmentFiles;
-import io.odradek.tools.cli.Failure;
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.wire.control.inventory.StoredReplica;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -35,13 +35,13 @@ import java.util.UUID;
  */
 public final class LogTransfer {
     /** Apache Kafka would neither update nor delete them. */
-    private static final List<String> OWN_FILES =
+    private static final List<String> ODRADEK_FILES =
             List.of(SegmentFiles.IMPORTED, SegmentFiles.CHECKSUMS, SegmentFiles.LOG_START, SegmentFiles.GAPS);
 
     private static final int COPY_BYTES = 1 << 20;
 
     /** How a segment gets there. */
-    public enum Way {
+    public enum Method {
         LINKED,
         COPIED,
         CONVERTED
@@ -53,82 +53,82 @@ public final class LogTransfer {
      * @param copyFrom segments that reach beyond it are not shared: either cluster may truncate them
      * @param forApache which knows neither pins nor copying on write
      */
-    public record Order(Path from, StoredReplica replica, UUID topicId, long end, long copyFrom, boolean forApache) {}
+    public record Spec(Path from, StoredReplica replica, UUID topicId, long end, long copyFrom, boolean forApache) {}
 
     /**
      * @param open the original's file is longer, or would grow if its broker ran again
      * @param trusted its indexes tell what is in it
      */
-    private record Piece(long base, long bytes, Way way, boolean open, boolean trusted) {}
+    private record SegmentPlan(long base, long bytes, Method method, boolean open, boolean trusted) {}
 
     private final LinkedDisk disk;
     private final OverlayDisk original;
-    private final Order order;
-    private final LogFolder from;
-    private final List<Piece> pieces = new ArrayList<>();
+    private final Spec spec;
+    private final PartitionDirectory from;
+    private final List<SegmentPlan> segments = new ArrayList<>();
     private long end;
     private List<CoordinatorRecord> appended = List.of();
     private int appendEpoch;
 
-    public LogTransfer(LinkedDisk disk, Order order) throws IOException {
-        this(disk, new OverlayDisk(disk), order);
+    public LogTransfer(LinkedDisk disk, Spec spec) throws IOException {
+        this(disk, new OverlayDisk(disk), spec);
     }
 
     /** @param original through which the log is read; files that recovery has changed in it are copied */
-    public LogTransfer(LinkedDisk disk, OverlayDisk original, Order order) throws IOException {
+    public LogTransfer(LinkedDisk disk, OverlayDisk original, Spec spec) throws IOException {
         this.original = original;
         this.disk = disk;
-        this.order = order;
-        this.from = LogFolder.read(original, order.from);
-        this.end = order.end;
-        for (long base : from.bases().headSet(end)) {
-            long next = Objects.requireNonNullElse(from.bases().higher(base), order.replica.getEndOffset());
-            if (Math.min(next, end) > order.replica.getStartOffset()) {
-                look(base, next);
+        this.spec = spec;
+        this.from = PartitionDirectory.read(original, spec.from);
+        this.end = spec.end;
+        for (long base : from.baseOffsets().headSet(end)) {
+            long next = Objects.requireNonNullElse(from.baseOffsets().higher(base), spec.replica.getEndOffset());
+            if (Math.min(next, end) > spec.replica.getStartOffset()) {
+                planSegment(base, next);
             }
         }
     }
 
-    private void look(long base, long next) throws IOException {
+    private void planSegment(long base, long next) throws IOException {
         boolean trusted = next <= end
-                && (order.replica.getClean()
-                        || base < LogSurvey.firstUnflushed(from, order.replica.getRecoveryPoint()));
+                && (spec.replica.getClean()
+                        || base < LogEndScanner.firstUnflushed(from, spec.replica.getRecoveryPoint()));
         try (DiskFile file = from.open(original, base)) {
             long bytes = trusted || next < end ? file.size() : bytesBelowEnd(file, base);
-            if (bytes == 0 && (!pieces.isEmpty() || base == end)) {
+            if (bytes == 0 && (!segments.isEmpty() || base == end)) {
                 return;
             }
             boolean open = next >= end || disk.isPinned(from.file(base, SegmentFiles.LOG));
-            boolean copied = Math.min(next, end) > order.copyFrom
-                    || (open && order.forApache)
+            boolean copied = Math.min(next, end) > spec.copyFrom
+                    || (open && spec.forApache)
                     || original.isChanged(from.file(base, SegmentFiles.LOG));
-            boolean old = bytes > 0 && !order.forApache && OldSegment.isOne(disk, from, base);
-            pieces.add(new Piece(base, bytes, old ? Way.CONVERTED : copied ? Way.COPIED : Way.LINKED, open, trusted));
+            boolean legacy = bytes > 0 && !spec.forApache && LegacySegmentConverter.isLegacy(disk, from, base);
+            segments.add(new SegmentPlan(base, bytes, legacy ? Method.CONVERTED : copied ? Method.COPIED : Method.LINKED, open, trusted));
         }
     }
 
     private long bytesBelowEnd(DiskFile file, long base) throws IOException {
-        Entries entries = new Entries(file, 0);
+        SegmentEntryCursor segmentEntryCursor = new SegmentEntryCursor(file, 0);
         long reached = base;
-        while (entries.next() && entries.lastOffset() >= reached && entries.lastOffset() < end) {
-            reached = entries.lastOffset() + 1;
+        while (segmentEntryCursor.next() && segmentEntryCursor.lastOffset() >= reached && segmentEntryCursor.lastOffset() < end) {
+            reached = segmentEntryCursor.lastOffset() + 1;
         }
-        if (end < order.replica.getEndOffset()) {
+        if (end < spec.replica.getEndOffset()) {
             end = reached; // A watermark may lie inside a batch.
         }
-        return entries.position();
+        return segmentEntryCursor.position();
     }
 
     /** Of the original's segments that go this way. */
-    public long bytes(Way way) {
-        return pieces.stream()
-                .filter(piece -> piece.way == way)
-                .mapToLong(Piece::bytes)
+    public long bytes(Method method) {
+        return segments.stream()
+                .filter(piece -> piece.method == method)
+                .mapToLong(SegmentPlan::bytes)
                 .sum();
     }
 
     public long startOffset() {
-        return Math.min(end, order.replica.getStartOffset());
+        return Math.min(end, spec.replica.getStartOffset());
     }
 
     public long endOffset() {
@@ -144,34 +144,34 @@ public final class LogTransfer {
     /** All of it is durable on return. */
     public void run(Path to) throws IOException {
         disk.createDirectories(to);
-        OldSegment converter = new OldSegment(disk, from, to);
+        LegacySegmentConverter converter = new LegacySegmentConverter(disk, from, to);
         long trustedTo = end;
-        for (Piece piece : pieces) {
-            if (!place(piece, to, converter)) {
-                trustedTo = Math.min(trustedTo, piece.base);
+        for (SegmentPlan segment : segments) {
+            if (!transferSegment(segment, to, converter)) {
+                trustedTo = Math.min(trustedTo, segment.base);
             }
         }
         Long snapshot = from.snapshots().floor(trustedTo);
         if (snapshot != null) {
-            bring(snapshot, SegmentFiles.PRODUCER_SNAPSHOT, to, false);
+            transferFile(snapshot, SegmentFiles.PRODUCER_SNAPSHOT, to, false);
         }
         Map<Long, Integer> epochs = from.epochs().headMap(end);
         StringBuilder lines = new StringBuilder("0\n" + epochs.size() + "\n");
         epochs.forEach((offset, epoch) ->
                 lines.append(epoch).append(' ').append(offset).append('\n'));
-        write(to.resolve(LogFolder.EPOCHS), lines.toString());
+        write(to.resolve(PartitionDirectory.EPOCH_CHECKPOINT), lines.toString());
         // The last line feed tells whose a folder is.
         write(
-                to.resolve(LogFolder.OWNER),
-                "version: 0\ntopic_id: " + KafkaUuid.print(order.topicId) + (order.forApache ? "" : "\n"));
+                to.resolve(PartitionDirectory.PARTITION_METADATA),
+                "version: 0\ntopic_id: " + KafkaUuid.print(spec.topicId) + (spec.forApache ? "" : "\n"));
         for (String empty :
                 List.of(SegmentFiles.LOG, SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.IMPORTED)) {
             disk.open(SegmentFiles.of(to, end, empty), Disk.Mode.CREATE).close();
         }
         recover(to, trustedTo);
-        if (order.forApache) {
+        if (spec.forApache) {
             for (Path file : disk.list(to)) {
-                if (OWN_FILES.stream().anyMatch(file.toString()::endsWith)) {
+                if (ODRADEK_FILES.stream().anyMatch(file.toString()::endsWith)) {
                     disk.delete(file);
                 }
             }
@@ -180,28 +180,28 @@ public final class LogTransfer {
     }
 
     /** False if recovery has to read it. */
-    private boolean place(Piece piece, Path to, OldSegment converter) throws IOException {
-        Path source = from.file(piece.base, SegmentFiles.LOG);
-        Path target = SegmentFiles.of(to, piece.base, SegmentFiles.LOG);
-        boolean aborted = original.exists(from.file(piece.base, SegmentFiles.TRANSACTION_INDEX));
-        boolean trusted = piece.trusted;
-        switch (piece.way) {
-            case CONVERTED -> trusted &= converter.convert(piece.base, piece.bytes) == 1 || !aborted;
-            case COPIED -> copy(source, target, piece.bytes);
+    private boolean transferSegment(SegmentPlan segment, Path to, LegacySegmentConverter converter) throws IOException {
+        Path source = from.file(segment.base, SegmentFiles.LOG);
+        Path target = SegmentFiles.of(to, segment.base, SegmentFiles.LOG);
+        boolean aborted = original.exists(from.file(segment.base, SegmentFiles.TRANSACTION_INDEX));
+        boolean trusted = segment.trusted;
+        switch (segment.method) {
+            case CONVERTED -> trusted &= converter.convert(segment.base, segment.bytes) == 1 || !aborted;
+            case COPIED -> copy(source, target, segment.bytes);
             case LINKED -> {
                 link(source, target);
-                if (piece.open) {
-                    disk.pin(target, piece.bytes);
+                if (segment.open) {
+                    disk.pin(target, segment.bytes);
                 }
             }
         }
         if (trusted && aborted) {
-            bring(piece.base, SegmentFiles.TRANSACTION_INDEX, to, false);
+            transferFile(segment.base, SegmentFiles.TRANSACTION_INDEX, to, false);
         }
-        if (trusted && piece.way != Way.CONVERTED && from.hasIndexes(original, piece.base)) {
-            boolean shared = piece.way == Way.LINKED && !piece.open;
-            bring(piece.base, SegmentFiles.OFFSET_INDEX, to, shared);
-            bring(piece.base, SegmentFiles.TIME_INDEX, to, shared);
+        if (trusted && segment.method != Method.CONVERTED && from.hasIndexes(original, segment.base)) {
+            boolean shared = segment.method == Method.LINKED && !segment.open;
+            transferFile(segment.base, SegmentFiles.OFFSET_INDEX, to, shared);
+            transferFile(segment.base, SegmentFiles.TIME_INDEX, to, shared);
         }
         return trusted;
     }
@@ -219,9 +219,9 @@ public final class LogTransfer {
             log.close(true);
         }
         if (found != end) {
-            throw new Failure(
+            throw new CommandException(
                     "%s is damaged at offset %d, and should reach %d. Put another replica's folder in its place, or move it away, and survey again."
-                            .formatted(order.from, found, end));
+                            .formatted(spec.from, found, end));
         }
     }
 
@@ -233,13 +233,13 @@ public final class LogTransfer {
                     .add(0, record.keyBytes(), record.valueBytes())
                     .build();
             if (log.appendAsFollower(batch, 0) instanceof AppendOutcome.Rejected rejected) {
-                throw new Failure(
+                throw new CommandException(
                         "Failed to append the share groups to %s: %s".formatted(log.directory(), rejected.message()));
             }
         }
     }
 
-    private void bring(long offset, String suffix, Path to, boolean shared) throws IOException {
+    private void transferFile(long offset, String suffix, Path to, boolean shared) throws IOException {
         Path source = from.file(offset, suffix);
         if (shared && !original.isChanged(source)) {
             link(source, SegmentFiles.of(to, offset, suffix));
@@ -254,7 +254,7 @@ public final class LogTransfer {
         try {
             Files.createLink(target, source.toRealPath());
         } catch (FileSystemException e) {
-            throw new Failure(
+            throw new CommandException(
                     "No hard link can be made (%s). Run this as the owner of the files, with both directories under one mount, or add --copy."
                             .formatted(e.getMessage()),
                     e);

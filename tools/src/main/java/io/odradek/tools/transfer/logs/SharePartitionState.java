@@ -16,11 +16,11 @@ final class SharePartitionState {
     private static final byte ARCHIVING = 3;
     private static final byte ARCHIVED = 4;
 
-    private record Progress(byte state, short deliveries) {
-        static final Progress UNDELIVERED = new Progress((byte) 0, (short) -1);
-        static final Comparator<Progress> ORDER = Comparator.comparing(Progress::isDone)
+    private record DeliveryState(byte state, short deliveries) {
+        static final DeliveryState UNDELIVERED = new DeliveryState((byte) 0, (short) -1);
+        static final Comparator<DeliveryState> ORDER = Comparator.comparing(DeliveryState::isDone)
                 .thenComparing(one -> one.state == ARCHIVING)
-                .thenComparingInt(Progress::deliveries);
+                .thenComparingInt(DeliveryState::deliveries);
 
         boolean isDone() {
             return state == ACKNOWLEDGED || state == ARCHIVED;
@@ -28,7 +28,7 @@ final class SharePartitionState {
     }
 
     /** Each holds from its offset up to the next one's. */
-    private final NavigableMap<Long, Progress> ranges = new TreeMap<>();
+    private final NavigableMap<Long, DeliveryState> ranges = new TreeMap<>();
 
     private final long createdMs;
     private final long writtenMs;
@@ -40,7 +40,7 @@ final class SharePartitionState {
         startOffset = snapshot.startOffset();
         snapshot.stateBatches()
                 .forEach(b ->
-                        merge(b.firstOffset(), b.lastOffset(), new Progress(b.deliveryState(), b.deliveryCount())));
+                        merge(b.firstOffset(), b.lastOffset(), new DeliveryState(b.deliveryState(), b.deliveryCount())));
     }
 
     void apply(ShareUpdateValue update) {
@@ -49,35 +49,35 @@ final class SharePartitionState {
         ranges.headMap(startOffset).clear();
         update.stateBatches()
                 .forEach(b ->
-                        merge(b.firstOffset(), b.lastOffset(), new Progress(b.deliveryState(), b.deliveryCount())));
+                        merge(b.firstOffset(), b.lastOffset(), new DeliveryState(b.deliveryState(), b.deliveryCount())));
     }
 
-    private void merge(long first, long last, Progress progress) {
+    private void merge(long first, long last, DeliveryState deliveryState) {
         long from = Math.max(first, startOffset);
         if (from <= last && last < Long.MAX_VALUE) {
             splitAt(from);
             splitAt(last + 1);
             ranges.subMap(from, last + 1)
-                    .replaceAll((_, known) -> Progress.ORDER.compare(known, progress) > 0 ? known : progress);
+                    .replaceAll((_, known) -> DeliveryState.ORDER.compare(known, deliveryState) > 0 ? known : deliveryState);
         }
     }
 
     private void splitAt(long offset) {
-        Map.Entry<Long, Progress> range = ranges.floorEntry(offset);
-        ranges.put(offset, range == null ? Progress.UNDELIVERED : range.getValue());
+        Map.Entry<Long, DeliveryState> range = ranges.floorEntry(offset);
+        ranges.put(offset, range == null ? DeliveryState.UNDELIVERED : range.getValue());
     }
 
     /** With all epochs at 0, so that it fences nothing. */
     ShareSnapshotValue snapshot() {
         List<StateBatch> batches = new ArrayList<>();
-        Progress open = Progress.UNDELIVERED;
+        DeliveryState open = DeliveryState.UNDELIVERED;
         long first = 0;
         long done = 0;
-        for (Map.Entry<Long, Progress> next : ranges.entrySet()) {
+        for (Map.Entry<Long, DeliveryState> next : ranges.entrySet()) {
             if (next.getValue().equals(open)) {
                 continue;
             }
-            if (!open.equals(Progress.UNDELIVERED)) {
+            if (!open.equals(DeliveryState.UNDELIVERED)) {
                 batches.add(new StateBatch(first, next.getKey() - 1, open.state, open.deliveries));
                 done += open.isDone() ? next.getKey() - first : 0;
             }

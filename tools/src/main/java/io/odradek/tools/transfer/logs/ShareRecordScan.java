@@ -32,40 +32,40 @@ import java.util.UUID;
 final class ShareRecordScan {
     private static final int UNCOMPRESSED_BYTES_MAX = 64 << 20;
 
-    private final boolean ofGroups;
+    private final boolean isOffsetsTopic;
     private final Map<CoordinatorKey, CoordinatorValue> current = new LinkedHashMap<>();
     private final Map<CoordinatorKey, SharePartitionState> states = new LinkedHashMap<>();
 
-    private ShareRecordScan(boolean ofGroups) {
-        this.ofGroups = ofGroups;
+    private ShareRecordScan(boolean isOffsetsTopic) {
+        this.isOffsetsTopic = isOffsetsTopic;
     }
 
     /** Empty for the log of any other topic. */
-    static List<StoredRecord> of(Disk disk, LogFolder folder, String topic) throws IOException {
+    static List<StoredRecord> of(Disk disk, PartitionDirectory partitionDir, String topic) throws IOException {
         if (!topic.equals(ShareGroupExport.GROUPS) && !topic.equals(ShareGroupExport.STATES)) {
             return List.of();
         }
         var scan = new ShareRecordScan(topic.equals(ShareGroupExport.GROUPS));
-        for (long base : folder.bases()) {
-            try (DiskFile file = folder.open(disk, base)) {
-                scan.read(new Entries(file, 0));
+        for (long base : partitionDir.baseOffsets()) {
+            try (DiskFile file = partitionDir.open(disk, base)) {
+                scan.read(new SegmentEntryCursor(file, 0));
             } catch (MalformedRecordException | MalformedMessageException e) {
                 throw new LogException(
-                        LogException.Category.CORRUPT, folder.file(base, SegmentFiles.LOG) + ": " + e.getMessage(), e);
+                        LogException.Category.CORRUPT, partitionDir.file(base, SegmentFiles.LOG) + ": " + e.getMessage(), e);
             }
         }
         return scan.result();
     }
 
-    private void read(Entries entries) throws IOException {
-        while (entries.next() && entries.isSound()) {
-            RecordBatchView batch = new RecordBatchView().wrap(entries.bytes(), 0);
+    private void read(SegmentEntryCursor segmentEntryCursor) throws IOException {
+        while (segmentEntryCursor.next() && segmentEntryCursor.isCrcValid()) {
+            RecordBatchView batch = new RecordBatchView().wrap(segmentEntryCursor.bytes(), 0);
             if (!batch.isTransactional() && !batch.isControl()) {
                 new RecordIterator(batch, UNCOMPRESSED_BYTES_MAX).forEachRemaining(this::read);
             }
         }
-        if (!entries.isAtEnd()) {
-            throw new MalformedRecordException("corrupt batch at position " + entries.position());
+        if (!segmentEntryCursor.isAtEnd()) {
+            throw new MalformedRecordException("corrupt batch at position " + segmentEntryCursor.position());
         }
     }
 
@@ -74,7 +74,7 @@ final class ShareRecordScan {
         if (key == null || key.remaining() < Short.BYTES) {
             return;
         }
-        if (!ofGroups) {
+        if (!isOffsetsTopic) {
             CoordinatorRecord.readShare(key, record.value()).ifPresent(this::replay);
         } else if (key.getShort(key.position()) == ShareGroupStatePartitionMetadataKey.TYPE) {
             CoordinatorRecord.readGroup(key, record.value()).ifPresent(this::replay);

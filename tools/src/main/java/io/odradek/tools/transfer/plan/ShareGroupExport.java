@@ -54,11 +54,11 @@ public final class ShareGroupExport {
         metadata.stream()
                 .filter(MetadataRecord::hasTopic)
                 .map(MetadataRecord::getTopic)
-                .forEach(topic -> topics.put(Records.id(topic.getTopicId()), topic.getName()));
+                .forEach(topic -> topics.put(MetadataRecordFactory.id(topic.getTopicId()), topic.getName()));
         statePartitions = (int) metadata.stream()
                 .filter(record -> record.hasPartition()
                         && STATES.equals(
-                                topics.get(Records.id(record.getPartition().getTopicId()))))
+                                topics.get(MetadataRecordFactory.id(record.getPartition().getTopicId()))))
                 .count();
         each(stored, STATES, CoordinatorRecord::readShare, this::replaceState);
         each(stored, GROUPS, CoordinatorRecord::readGroup, this::completeGroup);

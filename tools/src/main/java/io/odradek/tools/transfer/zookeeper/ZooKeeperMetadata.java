@@ -1,8 +1,8 @@
 package io.odradek.tools.transfer.zookeeper;
 
-import io.odradek.tools.cli.Failure;
-import io.odradek.tools.transfer.plan.Findings;
-import io.odradek.tools.transfer.plan.Records;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.transfer.plan.TransferFindings;
+import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.inventory.EpochStart;
 import io.odradek.wire.control.inventory.Inventory;
 import io.odradek.wire.control.inventory.StoredReplica;
@@ -27,19 +27,19 @@ public final class ZooKeeperMetadata {
     private static final long NEXT_PRODUCER_ID = 1L << 48;
 
     /** Clients refuse a leader whose epoch is below one they have seen, and logs do not show every epoch. */
-    private static final int EPOCH_LEAP = 1_000_000;
+    private static final int EPOCH_BUMP = 1_000_000;
 
     private static final Set<String> INTERNAL = Set.of("__consumer_offsets", "__transaction_state");
 
-    private record Held(int node, StoredReplica log) {}
+    private record HostedReplica(int node, StoredReplica log) {}
 
     private final String clusterId;
-    private final Described described;
+    private final DescribeOutputParser described;
     private final OfflineController.Replay replay;
-    private final Findings findings;
+    private final TransferFindings findings;
 
     private ZooKeeperMetadata(
-            String clusterId, Described described, OfflineController.Replay replay, Findings findings) {
+            String clusterId, DescribeOutputParser described, OfflineController.Replay replay, TransferFindings findings) {
         this.clusterId = clusterId;
         this.described = described;
         this.replay = replay;
@@ -50,45 +50,45 @@ public final class ZooKeeperMetadata {
     public static List<MetadataRecord> of(
             String clusterId,
             Collection<Inventory> nodes,
-            Described described,
+            DescribeOutputParser described,
             OfflineController controller,
-            Findings findings) {
-        SortedMap<String, List<Held>> logs = new TreeMap<>();
+            TransferFindings findings) {
+        SortedMap<String, List<HostedReplica>> logs = new TreeMap<>();
         described.topics.keySet().forEach(name -> logs.put(name, new ArrayList<>()));
         nodes.forEach(node -> node.getReplicasList()
                 .forEach(log -> logs.computeIfAbsent(log.getTopic(), _ -> new ArrayList<>())
-                        .add(new Held(node.getNodeId(), log))));
+                        .add(new HostedReplica(node.getNodeId(), log))));
         ZooKeeperMetadata metadata = new ZooKeeperMetadata(clusterId, described, controller.replay(), findings);
         logs.forEach(metadata::topic);
-        metadata.rest();
+        metadata.addRemainingMetadata();
         return metadata.replay.snapshot();
     }
 
     /** Whether it names the brokers. */
-    public static boolean hasTopics(Described described) {
+    public static boolean hasTopics(DescribeOutputParser described) {
         return !described.topics.isEmpty();
     }
 
-    private void topic(String name, List<Held> logs) {
-        Map<Integer, List<Held>> byPartition = logs.stream()
+    private void topic(String name, List<HostedReplica> logs) {
+        Map<Integer, List<HostedReplica>> byPartition = logs.stream()
                 .collect(Collectors.groupingBy(held -> held.log.getPartition(), TreeMap::new, Collectors.toList()));
-        Described.Topic topic = described.topics.get(name);
+        DescribeOutputParser.Topic topic = described.topics.get(name);
         if (topic == null) {
-            topic = byDefault(name, logs, byPartition);
+            topic = inferTopic(name, logs, byPartition);
         }
         if (topic.partitions().size() != topic.count() || topic.count() == 0) {
-            throw new Failure(
+            throw new CommandException(
                     "Topic %s has %d partitions, of which %d are described: save all that kafka-topics.sh --describe prints."
                             .formatted(name, topic.count(), topic.partitions().size()));
         }
-        Uuid id = topic.id() != null ? Records.id(topic.id()) : id(name, logs);
-        replay.accept(Records.topic(name, id));
+        Uuid id = topic.id() != null ? MetadataRecordFactory.id(topic.id()) : id(name, logs);
+        replay.accept(MetadataRecordFactory.topic(name, id));
         int epoch = logs.stream()
                         .flatMap(held -> held.log.getEpochsList().stream())
                         .mapToInt(EpochStart::getEpoch)
                         .max()
                         .orElse(0)
-                + EPOCH_LEAP;
+                + EPOCH_BUMP;
         for (PartitionRecord partition : topic.partitions().values()) {
             replay.accept(MetadataRecord.newBuilder()
                     .setPartition(partition.toBuilder().setTopicId(id).setLeaderEpoch(epoch))
@@ -105,11 +105,11 @@ public final class ZooKeeperMetadata {
                 .configs
                 .topics
                 .getOrDefault(name, topic.settings())
-                .forEach((key, value) -> replay.accept(Records.config(Records.TOPIC, name, key, value)));
+                .forEach((key, value) -> replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, name, key, value)));
     }
 
     /** The description was saved before the stop, and may be out of date. */
-    private void check(List<Held> logs, List<Integer> replicas) {
+    private void check(List<HostedReplica> logs, List<Integer> replicas) {
         long end = logs.stream()
                 .filter(held -> replicas.contains(held.node))
                 .mapToLong(held -> held.log.getEndOffset())
@@ -122,31 +122,31 @@ public final class ZooKeeperMetadata {
                                 .formatted(held.log.getTopic(), held.log.getPartition(), held.node, replicas)));
     }
 
-    private Uuid id(String name, List<Held> logs) {
+    private Uuid id(String name, List<HostedReplica> logs) {
         List<Uuid> ids = logs.stream()
-                .map(Held::log)
+                .map(HostedReplica::log)
                 .filter(StoredReplica::hasTopicId)
                 .map(StoredReplica::getTopicId)
                 .distinct()
                 .toList();
         if (ids.size() > 1) {
-            throw new Failure(
+            throw new CommandException(
                     "The nodes have logs of %d different topics called %s: say which one counts, by --described with the output of kafka-topics.sh --describe."
                             .formatted(ids.size(), name));
         }
-        return ids.isEmpty() ? Records.id(Records.derived(clusterId + "/" + name)) : ids.getFirst();
+        return ids.isEmpty() ? MetadataRecordFactory.id(MetadataRecordFactory.derived(clusterId + "/" + name)) : ids.getFirst();
     }
 
-    private Described.Topic byDefault(String name, List<Held> logs, Map<Integer, List<Held>> byPartition) {
+    private DescribeOutputParser.Topic inferTopic(String name, List<HostedReplica> logs, Map<Integer, List<HostedReplica>> byPartition) {
         int count = Collections.max(byPartition.keySet()) + 1;
         if (count != byPartition.size()) {
-            throw new Failure(
+            throw new CommandException(
                     "Topic %s is not described, and the nodes have only its partitions %s: add the node that has the others, or move these folders away if the topic was deleted."
                             .formatted(name, byPartition.keySet()));
         }
         SortedMap<Integer, PartitionRecord> partitions = new TreeMap<>();
         byPartition.forEach((number, held) -> {
-            List<Integer> replicas = held.stream().map(Held::node).collect(Collectors.toCollection(ArrayList::new));
+            List<Integer> replicas = held.stream().map(HostedReplica::node).collect(Collectors.toCollection(ArrayList::new));
             Collections.rotate(replicas, Math.floorMod(name.hashCode(), replicas.size()) + number);
             partitions.put(
                     number,
@@ -157,7 +157,7 @@ public final class ZooKeeperMetadata {
         });
         boolean compacted = INTERNAL.contains(name) || logs.stream().anyMatch(held -> held.log.getCleanedTo() > 0);
         if (!described.configs.topics.containsKey(name) && !INTERNAL.contains(name)) {
-            findings.leftBehind()
+            findings.skipped()
                     .add("the settings of topic %s, which is not described: %s"
                             .formatted(
                                     name,
@@ -165,23 +165,23 @@ public final class ZooKeeperMetadata {
                                             ? "it has been compacted, and gets cleanup.policy=compact"
                                             : "the brokers' retention will delete from it"));
         }
-        return new Described.Topic(null, count, compacted ? Map.of("cleanup.policy", "compact") : Map.of(), partitions);
+        return new DescribeOutputParser.Topic(null, count, compacted ? Map.of("cleanup.policy", "compact") : Map.of(), partitions);
     }
 
-    private void rest() {
-        DescribedConfigs configs = described.configs;
+    private void addRemainingMetadata() {
+        ConfigsOutputParser configs = described.configs;
         configs.brokers.forEach((broker, settings) ->
-                settings.forEach((key, value) -> replay.accept(Records.config(Records.BROKER, broker, key, value))));
+                settings.forEach((key, value) -> replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, broker, key, value))));
         configs.access.forEach(replay::accept);
         described.acls.forEach(replay::accept);
-        replay.accept(Records.nextProducerId(NEXT_PRODUCER_ID));
+        replay.accept(MetadataRecordFactory.nextProducerId(NEXT_PRODUCER_ID));
         configs.secrets.forEach(
-                key -> findings.leftBehind().add(key + ": its value is not shown; put it into server.properties"));
-        configs.keyless.stream()
+                key -> findings.skipped().add(key + ": its value is not shown; put it into server.properties"));
+        configs.usersWithoutKeys.stream()
                 .filter(user -> configs.access.stream()
                         .noneMatch(record -> record.getScram().getUser().equals(user)))
-                .forEach(user -> findings.leftBehind()
+                .forEach(user -> findings.skipped()
                         .add("SCRAM user %s: only kafka-configs.sh --zookeeper shows the keys".formatted(user)));
-        findings.leftBehind().add("delegation tokens, and whatever else is in ZooKeeper and in no --described file");
+        findings.skipped().add("delegation tokens, and whatever else is in ZooKeeper and in no --described file");
     }
 }

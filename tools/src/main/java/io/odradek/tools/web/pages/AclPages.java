@@ -2,9 +2,9 @@ package io.odradek.tools.web.pages;
 
 import static io.odradek.tools.cli.Json.object;
 
-import io.odradek.tools.web.client.Visit;
-import io.odradek.tools.web.http.Listing;
-import io.odradek.tools.web.http.Params;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ListPage;
+import io.odradek.tools.web.http.RequestParams;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class AclPages {
     private AclPages() {}
 
-    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
-        var acls = visit.admin().describeAcls(AclBindingFilter.ANY).values().get().stream()
+    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+        var acls = context.admin().describeAcls(AclBindingFilter.ANY).values().get().stream()
                 .sorted(Comparator.comparing((AclBinding acl) -> acl.entry().principal())
                         .thenComparing(acl -> acl.pattern().name())
                         .thenComparing(AclBinding::toString));
-        return Listing.of(acls, acl -> row(acl).values().toString(), params).json(AclPages::row);
+        return ListPage.of(acls, acl -> row(acl).values().toString(), params).json(AclPages::row);
     }
 
     private static Map<String, @Nullable Object> row(AclBinding acl) {
@@ -50,14 +50,14 @@ public final class AclPages {
                 acl.pattern().name());
     }
 
-    public static Object alter(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         if (params.flag("remove")) {
-            visit.admin()
+            context.admin()
                     .deleteAcls(List.of(binding(params, params::name).toFilter()))
                     .all()
                     .get();
         } else {
-            visit.admin()
+            context.admin()
                     .createAcls(
                             List.of(binding(params, field -> params.name(field).strip())))
                     .all()
@@ -66,7 +66,7 @@ public final class AclPages {
         return Map.of();
     }
 
-    private static AclBinding binding(Params params, Function<String, String> text) {
+    private static AclBinding binding(RequestParams params, Function<String, String> text) {
         return new AclBinding(
                 new ResourcePattern(
                         params.choice("type", ResourceType.class),

@@ -2,9 +2,9 @@ package io.odradek.tools.web.pages;
 
 import static io.odradek.tools.cli.Json.object;
 
-import io.odradek.tools.web.client.Layout;
-import io.odradek.tools.web.client.Sample;
-import io.odradek.tools.web.client.Visit;
+import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.LoadSample;
+import io.odradek.tools.web.client.UserContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +21,9 @@ public final class ClusterPages {
 
     private ClusterPages() {}
 
-    public static Object overview(Visit visit) {
-        Layout layout = visit.survey().layout();
-        Sample sample = visit.survey().sample();
+    public static Object overview(UserContext context) {
+        ClusterLayout layout = context.clusterView().layout();
+        LoadSample sample = context.clusterView().sample();
         var partitions = layout.partitions().toList();
         return object(
                 "clusterId",
@@ -35,9 +35,9 @@ public final class ClusterPages {
                 "partitions",
                 partitions.size(),
                 "offline",
-                partitions.stream().filter(Layout.Partition::isOffline).count(),
+                partitions.stream().filter(ClusterLayout.Partition::isOffline).count(),
                 "underReplicated",
-                partitions.stream().filter(Layout.Partition::isUnderReplicated).count(),
+                partitions.stream().filter(ClusterLayout.Partition::isUnderReplicated).count(),
                 "load",
                 sample.of(partitions).json(),
                 "brokers",
@@ -52,28 +52,28 @@ public final class ClusterPages {
                         .toList());
     }
 
-    private static final class Share {
-        final List<Layout.Partition> led = new ArrayList<>();
+    private static final class BrokerTotals {
+        final List<ClusterLayout.Partition> led = new ArrayList<>();
         int replicas;
         int outOfSync;
     }
 
     /** Those that run, and those that do not but have replicas. */
-    private static List<Object> brokers(Layout layout, List<Layout.Partition> partitions, Sample sample) {
-        Map<Integer, Share> shares = new TreeMap<>();
-        layout.brokers().keySet().forEach(id -> shares.put(id, new Share()));
+    private static List<Object> brokers(ClusterLayout layout, List<ClusterLayout.Partition> partitions, LoadSample sample) {
+        Map<Integer, BrokerTotals> totalsByBroker = new TreeMap<>();
+        layout.brokers().keySet().forEach(id -> totalsByBroker.put(id, new BrokerTotals()));
         for (var partition : partitions) {
             for (int id : partition.replicas()) {
-                Share share = shares.computeIfAbsent(id, _ -> new Share());
-                share.replicas++;
-                share.outOfSync += partition.isr().contains(id) ? 0 : 1;
+                BrokerTotals totals = totalsByBroker.computeIfAbsent(id, _ -> new BrokerTotals());
+                totals.replicas++;
+                totals.outOfSync += partition.isr().contains(id) ? 0 : 1;
                 if (!partition.isOffline() && partition.requireLeader().id() == id) {
-                    share.led.add(partition);
+                    totals.led.add(partition);
                 }
             }
         }
         List<Object> rows = new ArrayList<>();
-        shares.forEach((id, share) -> {
+        totalsByBroker.forEach((id, share) -> {
             Node node = layout.brokers().get(id);
             rows.add(object(
                     "id",
@@ -98,7 +98,7 @@ public final class ClusterPages {
         return rows;
     }
 
-    private static Object directory(Sample.Directory d) {
+    private static Object directory(LoadSample.Directory d) {
         return object(
                 "path",
                 d.path(),
@@ -112,8 +112,8 @@ public final class ClusterPages {
                 d.usableBytes());
     }
 
-    public static Object quorum(Visit visit) throws ExecutionException, InterruptedException {
-        QuorumInfo quorum = visit.admin().describeMetadataQuorum().quorumInfo().get();
+    public static Object quorum(UserContext context) throws ExecutionException, InterruptedException {
+        QuorumInfo quorum = context.admin().describeMetadataQuorum().quorumInfo().get();
         var voters = quorum.voters().stream()
                 .map(r -> replica(quorum, r, r.replicaId() == quorum.leaderId() ? "Leader" : "Follower"));
         var observers = quorum.observers().stream().map(r -> replica(quorum, r, "Observer"));
@@ -133,7 +133,7 @@ public final class ClusterPages {
     private static Object replica(QuorumInfo quorum, QuorumInfo.ReplicaState replica, String role) {
         var node = quorum.nodes().get(replica.replicaId());
         long end = replica.logEndOffset();
-        long heardMs = replica.lastFetchTimestamp().orElse(-1);
+        long lastFetchMs = replica.lastFetchTimestamp().orElse(-1);
         return object(
                 "id",
                 replica.replicaId(),
@@ -152,6 +152,6 @@ public final class ClusterPages {
                 "lag",
                 end < 0 ? null : Math.max(0, quorum.highWatermark() - end),
                 "silentMs",
-                heardMs < 0 ? null : Math.max(0, System.currentTimeMillis() - heardMs));
+                lastFetchMs < 0 ? null : Math.max(0, System.currentTimeMillis() - lastFetchMs));
     }
 }

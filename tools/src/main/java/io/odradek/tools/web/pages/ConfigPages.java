@@ -3,11 +3,11 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 import static java.util.Objects.requireNonNull;
 
-import io.odradek.tools.web.client.Layout;
-import io.odradek.tools.web.client.Visit;
-import io.odradek.tools.web.http.Listing;
-import io.odradek.tools.web.http.Params;
-import io.odradek.tools.web.http.Refusal;
+import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ListPage;
+import io.odradek.tools.web.http.RequestParams;
+import io.odradek.tools.web.http.ConsoleException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class ConfigPages {
     private ConfigPages() {}
 
     /** A broker without a name stands for all brokers. */
-    static ConfigResource resource(Params params) {
+    static ConfigResource resource(RequestParams params) {
         var type = params.choice("type", ConfigResource.Type.class);
         if (type == ConfigResource.Type.BROKER) {
             return new ConfigResource(type, params.has("name") ? String.valueOf(params.index("name")) : "");
@@ -32,22 +32,22 @@ public final class ConfigPages {
     }
 
     /** What somebody has set comes first. */
-    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         ConfigResource resource = resource(params);
         if (resource.type() == ConfigResource.Type.BROKER
                 && !resource.isDefault()
-                && !visit.links()
-                        .use(link -> Layout.read(link, List.of()))
+                && !context.clientPool()
+                        .use(link -> ClusterLayout.read(link, List.of()))
                         .brokers()
                         .containsKey(params.index("name"))) {
-            throw new Refusal(
+            throw new ConsoleException(
                     404,
                     "Broker %s is not running, and only it knows its configs: choose another."
                             .formatted(resource.name()));
         }
         var options = new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true);
         var entries =
-                requireNonNull(visit.admin()
+                requireNonNull(context.admin()
                                 .describeConfigs(List.of(resource), options)
                                 .all()
                                 .get()
@@ -55,7 +55,7 @@ public final class ConfigPages {
                         .entries()
                         .stream()
                         .sorted(Comparator.comparing(ConfigEntry::isDefault).thenComparing(ConfigEntry::name));
-        return Listing.of(entries, e -> e.name() + " " + Objects.toString(e.documentation(), ""), params)
+        return ListPage.of(entries, e -> e.name() + " " + Objects.toString(e.documentation(), ""), params)
                 .json(ConfigPages::row);
     }
 
@@ -79,12 +79,12 @@ public final class ConfigPages {
                         .toList());
     }
 
-    public static Object alter(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         var change = params.flag("remove")
                 ? new AlterConfigOp(new ConfigEntry(params.name("key"), ""), AlterConfigOp.OpType.DELETE)
                 : new AlterConfigOp(
                         new ConfigEntry(params.name("key"), params.text("value")), AlterConfigOp.OpType.SET);
-        visit.admin()
+        context.admin()
                 .incrementalAlterConfigs(Map.of(resource(params), List.of(change)))
                 .all()
                 .get();

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.explain.Explainer;
 import io.odradek.tools.explain.Explanation;
-import io.odradek.tools.web.client.Visit;
-import io.odradek.tools.web.http.Params;
-import io.odradek.tools.web.http.Refusal;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.RequestParams;
+import io.odradek.tools.web.http.ConsoleException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The answers of {@code kafka-explain.sh}. Thread-safe: one at a time, for each may describe the whole cluster. */
 public final class ExplainPage {
-    private enum About {
+    private enum Question {
         CLUSTER,
         TOPIC,
         STOP,
@@ -28,25 +28,25 @@ public final class ExplainPage {
     }
 
     /** The console's own settings are in no file that its reader could use. */
-    private static final String READERS_FILE = "client.properties";
+    private static final String USER_CONFIG_FILE = "client.properties";
 
-    private final Semaphore turn = new Semaphore(1, true);
+    private final Semaphore permit = new Semaphore(1, true);
 
-    public Object answer(Visit visit, Params params) throws InterruptedException {
-        if (!turn.tryAcquire(Visit.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-            throw Refusal.busy();
+    public Object handle(UserContext context, RequestParams params) throws InterruptedException {
+        if (!permit.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+            throw ConsoleException.busy();
         }
         try {
             return requireNonNull(Json.parse(
-                    ask(new Explainer(visit.admin(), visit.isSecured() ? READERS_FILE : null), params)
+                    explain(new Explainer(context.admin(), context.isSecured() ? USER_CONFIG_FILE : null), params)
                             .json()));
         } finally {
-            turn.release();
+            permit.release();
         }
     }
 
-    private static Explanation ask(Explainer explainer, Params params) {
-        return switch (params.choice("about", About.class)) {
+    private static Explanation explain(Explainer explainer, RequestParams params) {
+        return switch (params.choice("about", Question.class)) {
             case CLUSTER -> explainer.cluster();
             case TOPIC ->
                 params.has("partition")
@@ -62,7 +62,7 @@ public final class ExplainPage {
 
     private static Set<Integer> nodes(String text) {
         if (!text.matches("\\d{1,9}([,\\s]+\\d{1,9}){0,99}")) {
-            throw Refusal.invalid("'nodes' must be ids separated by commas, as in 1,2.");
+            throw ConsoleException.invalid("'nodes' must be ids separated by commas, as in 1,2.");
         }
         return Stream.of(text.split("[,\\s]+")).map(Integer::valueOf).collect(Collectors.toCollection(TreeSet::new));
     }

@@ -2,9 +2,9 @@ package io.odradek.tools.web.pages;
 
 import static io.odradek.tools.cli.Json.object;
 
-import io.odradek.tools.web.client.Layout;
-import io.odradek.tools.web.client.Offsets;
-import io.odradek.tools.web.client.Visit;
+import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.OffsetLookup;
+import io.odradek.tools.web.client.UserContext;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** A group's committed offsets beside the ends of their partitions. */
 record GroupLag(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> ends) {
     /** @param assigned partitions whose ends are wanted even without a commit */
-    static GroupLag read(Visit visit, String group, Set<TopicPartition> assigned)
+    static GroupLag read(UserContext context, String group, Set<TopicPartition> assigned)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> committed = new HashMap<>();
-        visit.admin()
+        context.admin()
                 .listConsumerGroupOffsets(group)
                 .partitionsToOffsetAndMetadata()
                 .get()
@@ -36,10 +36,10 @@ record GroupLag(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> e
         Set<String> topics = all.stream().map(TopicPartition::topic).collect(Collectors.toSet());
         return new GroupLag(
                 committed,
-                visit.links()
-                        .use(link -> Offsets.ends(
+                context.clientPool()
+                        .use(link -> OffsetLookup.ends(
                                 link,
-                                Layout.read(link, topics)
+                                ClusterLayout.read(link, topics)
                                         .partitions()
                                         .filter(p -> all.contains(p.id()))
                                         .toList())));

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.odradek.tools.groups.GroupReset;
 import io.odradek.tools.groups.ResetStrategy;
-import io.odradek.tools.web.client.Visit;
-import io.odradek.tools.web.http.Listing;
-import io.odradek.tools.web.http.Params;
-import io.odradek.tools.web.http.Refusal;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ListPage;
+import io.odradek.tools.web.http.RequestParams;
+import io.odradek.tools.web.http.ConsoleException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Groups, their lag, and resets of their offsets. */
 public final class GroupPages {
-    private static final long LAGS_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LAG_BUDGET_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final Pattern PLANNED = Pattern.compile("([\\w.-]+):(\\d{1,9}):(\\d{1,18})");
 
     private enum Target {
@@ -43,12 +43,12 @@ public final class GroupPages {
     private GroupPages() {}
 
     /** Lag is read for one group after another: each may have offsets of every partition there is. */
-    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
-        var answer = visit.admin().listGroups();
-        var groups = answer.valid().get().stream().sorted(Comparator.comparing(GroupListing::groupId));
-        var listing = Listing.of(groups, g -> g.groupId() + " " + g.groupState().orElse(GroupState.UNKNOWN), params);
+    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+        var result = context.admin().listGroups();
+        var groups = result.valid().get().stream().sorted(Comparator.comparing(GroupListing::groupId));
+        var listing = ListPage.of(groups, g -> g.groupId() + " " + g.groupState().orElse(GroupState.UNKNOWN), params);
         Map<String, Object> rows = new HashMap<>();
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         for (GroupListing group : listing.rows()) {
             var row = object(
                     "name",
@@ -58,8 +58,8 @@ public final class GroupPages {
                     "type",
                     group.type().orElse(GroupType.UNKNOWN));
             try {
-                if (System.nanoTime() - began < LAGS_NANOS) {
-                    row.putAll(GroupLag.read(visit, group.groupId(), Set.of()).json());
+                if (System.nanoTime() - startNanos < LAG_BUDGET_NANOS) {
+                    row.putAll(GroupLag.read(context, group.groupId(), Set.of()).json());
                 }
             } catch (ExecutionException _) {
                 // Shown as unknown; the group's own page tells the cause.
@@ -67,27 +67,27 @@ public final class GroupPages {
             rows.put(group.groupId(), row);
         }
         var json = listing.json(group -> requireNonNull(rows.get(group.groupId())));
-        json.put("incomplete", !answer.errors().get().isEmpty());
+        json.put("incomplete", !result.errors().get().isEmpty());
         return json;
     }
 
-    public static Object describe(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object describe(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         String name = params.name("group");
         var group = requireNonNull(
-                visit.admin().describeConsumerGroups(List.of(name)).all().get().get(name));
+                context.admin().describeConsumerGroups(List.of(name)).all().get().get(name));
         Map<TopicPartition, String> owners = new HashMap<>();
         for (MemberDescription member : group.members()) {
             String owner = member.groupInstanceId().orElse(member.clientId()) + " " + member.host();
             member.assignment().topicPartitions().forEach(partition -> owners.put(partition, owner));
         }
-        GroupLag lag = GroupLag.read(visit, name, owners.keySet());
+        GroupLag lag = GroupLag.read(context, name, owners.keySet());
         var partitions = Stream.concat(lag.committed().keySet().stream(), owners.keySet().stream())
                 .distinct()
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         if (params.text("sort").equals("lag")) {
             partitions = partitions.sorted(Comparator.comparingLong(p -> -Objects.requireNonNullElse(lag.of(p), 0L)));
         }
-        var json = Listing.of(partitions, p -> p + " " + owners.getOrDefault(p, ""), params)
+        var json = ListPage.of(partitions, p -> p + " " + owners.getOrDefault(p, ""), params)
                 .json(p -> object(
                         "topic",
                         p.topic(),
@@ -119,7 +119,7 @@ public final class GroupPages {
     }
 
     /** Changes nothing. Its {@code plan} is what {@link #reset} takes, so that what was shown is what is committed. */
-    public static Object plan(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object plan(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         String group = params.name("group");
         ResetStrategy strategy = switch (params.choice("to", Target.class)) {
             case EARLIEST -> new ResetStrategy.ToEarliest();
@@ -128,12 +128,12 @@ public final class GroupPages {
             case OFFSET -> new ResetStrategy.ToOffset(params.number("offset", 0, Long.MAX_VALUE));
             case SHIFT -> new ResetStrategy.ShiftBy(params.number("shift", Long.MIN_VALUE, Long.MAX_VALUE));
         };
-        var plan = new GroupReset(visit.admin(), Visit.TIMEOUT_MS, group).run(params.text("topic"), strategy, false);
+        var plan = new GroupReset(context.admin(), UserContext.TIMEOUT_MS, group).run(params.text("topic"), strategy, false);
         if (plan.isEmpty()) {
-            throw Refusal.invalid("The group '%s' has committed no offsets: name a topic.".formatted(group));
+            throw ConsoleException.invalid("The group '%s' has committed no offsets: name a topic.".formatted(group));
         }
-        var before = GroupLag.read(visit, group, Set.of()).committed();
-        var json = Listing.of(plan.keySet().stream(), TopicPartition::toString, params)
+        var before = GroupLag.read(context, group, Set.of()).committed();
+        var json = ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
                 .json(p -> object(
                         "topic", p.topic(), "partition", p.partition(), "from", before.get(p), "to", plan.get(p)));
         json.put(
@@ -144,19 +144,19 @@ public final class GroupPages {
         return json;
     }
 
-    public static Object reset(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object reset(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> plan = new HashMap<>();
         for (String entry : params.text("plan").split(" ")) {
             Matcher m = PLANNED.matcher(entry);
             if (!m.matches()) {
-                throw Refusal.invalid(
+                throw ConsoleException.invalid(
                         "'plan' must be topic:partition:offset, separated by blanks: preview the reset again.");
             }
             plan.put(new TopicPartition(m.group(1), Integer.parseInt(m.group(2))), Long.parseLong(m.group(3)));
         }
         return object(
                 "partitions",
-                new GroupReset(visit.admin(), Visit.TIMEOUT_MS, params.name("group"))
+                new GroupReset(context.admin(), UserContext.TIMEOUT_MS, params.name("group"))
                         .run("", new ResetStrategy.FromFile(plan), true)
                         .size());
     }

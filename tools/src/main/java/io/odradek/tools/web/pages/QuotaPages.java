@@ -2,10 +2,10 @@ package io.odradek.tools.web.pages;
 
 import static io.odradek.tools.cli.Json.object;
 
-import io.odradek.tools.web.client.Visit;
-import io.odradek.tools.web.http.Listing;
-import io.odradek.tools.web.http.Params;
-import io.odradek.tools.web.http.Refusal;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ListPage;
+import io.odradek.tools.web.http.RequestParams;
+import io.odradek.tools.web.http.ConsoleException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,9 +26,9 @@ public final class QuotaPages {
 
     private QuotaPages() {}
 
-    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-        visit.admin()
+        context.admin()
                 .describeClientQuotas(ClientQuotaFilter.all())
                 .entities()
                 .get()
@@ -38,14 +38,14 @@ public final class QuotaPages {
                     row.putAll(object("key", key, "value", Double.isFinite(value) ? value : null));
                     rows.add(row);
                 }));
-        return Listing.of(
+        return ListPage.of(
                         rows.stream().sorted(Comparator.comparing(Object::toString)),
                         row -> row.values().toString(),
                         params)
                 .json(row -> row);
     }
 
-    public static Object alter(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         boolean remove = params.flag("remove");
         Map<String, @Nullable String> entity = new HashMap<>();
         for (String type : TYPES) {
@@ -55,18 +55,18 @@ public final class QuotaPages {
             }
         }
         if (entity.isEmpty()) {
-            throw Refusal.invalid("A quota is somebody's: give a user, a client id or an IP address, or " + DEFAULT
+            throw ConsoleException.invalid("A quota is somebody's: give a user, a client id or an IP address, or " + DEFAULT
                     + " for each of them.");
         }
         var change = new ClientQuotaAlteration.Op(params.name("key"), remove ? null : value(params));
-        visit.admin()
+        context.admin()
                 .alterClientQuotas(List.of(new ClientQuotaAlteration(new ClientQuotaEntity(entity), List.of(change))))
                 .all()
                 .get();
         return Map.of();
     }
 
-    private static double value(Params params) {
+    private static double value(RequestParams params) {
         return params.text("value").matches("\\d{0,18}\\.\\d{1,18}")
                 ? Double.parseDouble(params.text("value"))
                 : (double) params.number("value", 0, Long.MAX_VALUE);

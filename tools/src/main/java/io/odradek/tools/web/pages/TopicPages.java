@@ -2,13 +2,13 @@ package io.odradek.tools.web.pages;
 
 import static io.odradek.tools.cli.Json.object;
 
-import io.odradek.tools.web.client.Layout;
-import io.odradek.tools.web.client.Offsets;
-import io.odradek.tools.web.client.Sample;
-import io.odradek.tools.web.client.Visit;
-import io.odradek.tools.web.http.Listing;
-import io.odradek.tools.web.http.Params;
-import io.odradek.tools.web.http.Refusal;
+import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.OffsetLookup;
+import io.odradek.tools.web.client.LoadSample;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ListPage;
+import io.odradek.tools.web.http.RequestParams;
+import io.odradek.tools.web.http.ConsoleException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +18,14 @@ import org.apache.kafka.clients.admin.NewTopic;
 
 /** Topics and their partitions. */
 public final class TopicPages {
-    private static final int LOOKS = 100;
-    private static final long LOOK_PAUSE_MS = 50;
+    private static final int MAX_POLLS = 100;
+    private static final long POLL_INTERVAL_MS = 50;
 
     private TopicPages() {}
 
-    public static Object list(Visit visit, Params params) {
-        Layout layout = visit.survey().layout();
-        Sample sample = visit.survey().sample();
+    public static Object list(UserContext context, RequestParams params) {
+        ClusterLayout layout = context.clusterView().layout();
+        LoadSample sample = context.clusterView().sample();
         var order = params.has("sort") ? params.choice("sort", TopicRow.Order.class) : TopicRow.Order.NAME;
         boolean internal = params.flag("internal");
         boolean unhealthy = params.flag("unhealthy");
@@ -35,18 +35,18 @@ public final class TopicPages {
                         : internal || !t.internal())
                 .map(t -> new TopicRow(t, sample))
                 .sorted(order.comparator());
-        var json = Listing.of(rows, row -> row.topic().name(), params).json(TopicRow::json);
+        var json = ListPage.of(rows, row -> row.topic().name(), params).json(TopicRow::json);
         json.put("sampledAt", sample.atMs());
         return json;
     }
 
-    public static Object partitions(Visit visit, Params params) {
-        return visit.links().use(link -> {
-            Layout.Topic topic = Layout.topic(link, params.name("topic"));
-            var listing = Listing.of(topic.partitions().stream(), p -> p.id().toString(), params);
-            var starts = Offsets.starts(link, listing.rows());
-            var ends = Offsets.ends(link, listing.rows());
-            Sample sample = visit.survey().sample();
+    public static Object partitions(UserContext context, RequestParams params) {
+        return context.clientPool().use(link -> {
+            ClusterLayout.Topic topic = ClusterLayout.topic(link, params.name("topic"));
+            var listing = ListPage.of(topic.partitions().stream(), p -> p.id().toString(), params);
+            var starts = OffsetLookup.starts(link, listing.rows());
+            var ends = OffsetLookup.ends(link, listing.rows());
+            LoadSample sample = context.clusterView().sample();
             var json = listing.json(p -> object(
                     "partition",
                     p.id().partition(),
@@ -68,7 +68,7 @@ public final class TopicPages {
         });
     }
 
-    public static Object create(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object create(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         String name = params.name("topic").strip();
         Optional<Integer> partitions = params.has("partitions")
                 ? Optional.of((int) params.number("partitions", 1, Integer.MAX_VALUE))
@@ -78,35 +78,35 @@ public final class TopicPages {
                 : Optional.empty();
         Map<String, String> configs = new HashMap<>();
         params.pairs("configs").forEach(pair -> configs.put(pair.getKey(), pair.getValue()));
-        visit.admin()
+        context.admin()
                 .createTopics(List.of(new NewTopic(name, partitions, replicas).configs(configs)))
                 .all()
                 .get();
-        return settled(visit, name, true);
+        return awaitMetadata(context, name, true);
     }
 
-    public static Object delete(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object delete(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         String name = params.name("topic");
         if (!params.text("confirm").equals(name)) {
-            throw Refusal.invalid("That is not the topic's name: type '%s' to delete it.".formatted(name));
+            throw ConsoleException.invalid("That is not the topic's name: type '%s' to delete it.".formatted(name));
         }
-        visit.admin().deleteTopics(List.of(name)).all().get();
-        return settled(visit, name, false);
+        context.admin().deleteTopics(List.of(name)).all().get();
+        return awaitMetadata(context, name, false);
     }
 
     /** Another broker may have made the change: the next page is to find it at this one, too. */
-    private static Object settled(Visit visit, String name, boolean exists) throws InterruptedException {
+    private static Object awaitMetadata(UserContext context, String name, boolean exists) throws InterruptedException {
         for (int i = 0;
-                i < LOOKS
-                        && visit.links()
-                                        .use(link -> Layout.read(link, List.of(name)))
+                i < MAX_POLLS
+                        && context.clientPool()
+                                        .use(link -> ClusterLayout.read(link, List.of(name)))
                                         .topics()
                                         .containsKey(name)
                                 != exists;
                 i++) {
-            Thread.sleep(LOOK_PAUSE_MS);
+            Thread.sleep(POLL_INTERVAL_MS);
         }
-        visit.survey().forgetLayout();
+        context.clusterView().invalidateLayout();
         return object("topic", name);
     }
 }

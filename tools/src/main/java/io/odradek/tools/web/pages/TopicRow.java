@@ -2,16 +2,16 @@ package io.odradek.tools.web.pages;
 
 import static io.odradek.tools.cli.Json.object;
 
-import io.odradek.tools.web.client.Layout;
-import io.odradek.tools.web.client.Load;
-import io.odradek.tools.web.client.Sample;
+import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.PartitionLoad;
+import io.odradek.tools.web.client.LoadSample;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A topic in a list. Pure. */
-record TopicRow(Layout.Topic topic, Load load) {
+record TopicRow(ClusterLayout.Topic topic, PartitionLoad load) {
     /** Figures fall, names rise. */
     enum Order {
         NAME,
@@ -32,7 +32,7 @@ record TopicRow(Layout.Topic topic, Load load) {
         }
     }
 
-    TopicRow(Layout.Topic topic, Sample sample) {
+    TopicRow(ClusterLayout.Topic topic, LoadSample sample) {
         this(topic, sample.of(topic.partitions()));
     }
 
@@ -48,9 +48,9 @@ record TopicRow(Layout.Topic topic, Load load) {
                 "replicas",
                 partitions.getFirst().replicas().size(),
                 "offline",
-                partitions.stream().filter(Layout.Partition::isOffline).count(),
+                partitions.stream().filter(ClusterLayout.Partition::isOffline).count(),
                 "underReplicated",
-                partitions.stream().filter(Layout.Partition::isUnderReplicated).count(),
+                partitions.stream().filter(ClusterLayout.Partition::isUnderReplicated).count(),
                 "load",
                 load.json());
     }

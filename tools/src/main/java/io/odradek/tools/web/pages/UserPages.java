@@ -2,9 +2,9 @@ package io.odradek.tools.web.pages;
 
 import static io.odradek.tools.cli.Json.object;
 
-import io.odradek.tools.web.client.Visit;
-import io.odradek.tools.web.http.Listing;
-import io.odradek.tools.web.http.Params;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ListPage;
+import io.odradek.tools.web.http.RequestParams;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,12 +21,12 @@ public final class UserPages {
 
     private UserPages() {}
 
-    public static Object list(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         var credentials = new TreeMap<>(
-                        visit.admin().describeUserScramCredentials().all().get())
+                        context.admin().describeUserScramCredentials().all().get())
                 .values().stream()
                         .flatMap(user -> user.credentialInfos().stream().map(info -> Map.entry(user.name(), info)));
-        return Listing.of(credentials, Map.Entry::getKey, params)
+        return ListPage.of(credentials, Map.Entry::getKey, params)
                 .json(e -> object(
                         "user",
                         e.getKey(),
@@ -36,7 +36,7 @@ public final class UserPages {
                         e.getValue().iterations()));
     }
 
-    public static Object alter(Visit visit, Params params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         var mechanism = params.choice("mechanism", ScramMechanism.class);
         UserScramCredentialAlteration change = params.flag("remove")
                 ? new UserScramCredentialDeletion(params.name("user"), mechanism)
@@ -44,7 +44,7 @@ public final class UserPages {
                         params.name("user").strip(),
                         new ScramCredentialInfo(mechanism, ITERATIONS),
                         params.name("password"));
-        visit.admin().alterUserScramCredentials(List.of(change)).all().get();
+        context.admin().alterUserScramCredentials(List.of(change)).all().get();
         return Map.of();
     }
 }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.balance.plan.Move;
-import io.odradek.tools.balance.plan.Shift;
-import io.odradek.tools.cli.Failure;
-import io.odradek.tools.partitions.Placement;
-import io.odradek.tools.partitions.Throttles;
+import io.odradek.tools.balance.plan.PartitionMove;
+import io.odradek.tools.balance.plan.PlannedLogDirMove;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.partitions.ReplicationThrottles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,49 +25,49 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class BalancerTest implements Progress.Listener {
+final class BalancerTest implements BalanceProgress.Listener {
     private static final OptionalLong SAME_RATE = OptionalLong.empty();
     private static final List<Integer> FROM = List.of(1, 2);
-    private static final List<Move> MOVES =
+    private static final List<PartitionMove> MOVES =
             List.of(move("a", 0, 3, 2), move("a", 1, 1, 3), move("b", 0, 3, 2), move("b", 1, 2, 1), move("c", 0, 2, 3));
-    private static final Shift SHIFT = new Shift(new TopicPartition("b", 1), 1, "/old", "/new", 10);
-    private static final Run RUN = new Run(MOVES, List.of(SHIFT), 1000, false, false, Run.State.RUNNING);
+    private static final PlannedLogDirMove SHIFT = new PlannedLogDirMove(new TopicPartition("b", 1), 1, "/old", "/new", 10);
+    private static final BalanceRun RUN = new BalanceRun(MOVES, List.of(SHIFT), 1000, false, false, BalanceRun.State.RUNNING);
     private static final Map<ConfigResource, Map<String, String>> OPERATORS = Map.of(
-            Throttles.broker(2),
-            Map.of(Throttles.RATES.getFirst(), "77"),
+            ReplicationThrottles.broker(2),
+            Map.of(ReplicationThrottles.RATES.getFirst(), "77"),
             new ConfigResource(ConfigResource.Type.TOPIC, "a"),
-            Map.of(Throttles.LEADERS, "0:1,9:9", Throttles.FOLLOWERS, "*"));
+            Map.of(ReplicationThrottles.LEADERS, "0:1,9:9", ReplicationThrottles.FOLLOWERS, "*"));
 
     /** Nothing catches it: kill -9. */
     private static final class Killed extends Error {}
 
-    private final List<String> said = new ArrayList<>();
-    private SimCluster cluster = fresh();
+    private final List<String> messages = new ArrayList<>();
+    private SimulatedBalancerCluster cluster = fresh();
 
-    private static Move move(String topic, int partition, Integer... to) {
-        return new Move(new TopicPartition(topic, partition), FROM, List.of(to), 100);
+    private static PartitionMove move(String topic, int partition, Integer... to) {
+        return new PartitionMove(new TopicPartition(topic, partition), FROM, List.of(to), 100);
     }
 
-    private static SimCluster fresh() {
-        var cluster = new SimCluster();
+    private static SimulatedBalancerCluster fresh() {
+        var cluster = new SimulatedBalancerCluster();
         MOVES.forEach(m -> cluster.place(m.partition(), FROM));
-        cluster.shift(Map.of(SHIFT.replica(), SHIFT.from()));
+        cluster.moveLogDirs(Map.of(SHIFT.replica(), SHIFT.from()));
         cluster.configs.putAll(OPERATORS);
         return cluster;
     }
 
     @Override
-    public void progress(Progress progress) {
+    public void progress(BalanceProgress progress) {
         assertTrue(progress.bytesDone() <= progress.bytes() && progress.movesDone() <= progress.moves());
     }
 
     @Override
-    public void say(String sentence) {
-        said.add(sentence);
+    public void message(String sentence) {
+        messages.add(sentence);
     }
 
-    private Journal journal() {
-        return new Journal(cluster.log(), cluster, UUID.randomUUID().toString());
+    private BalanceJournal journal() {
+        return new BalanceJournal(cluster.log(), cluster, UUID.randomUUID().toString());
     }
 
     private Balancer balancer() {
@@ -104,52 +104,52 @@ final class BalancerTest implements Progress.Listener {
     private void assertClean() {
         assertEquals(OPERATORS, cluster.configs);
         assertFalse(cluster.isMoving());
-        assertFalse(journal().isUnsettled());
+        assertFalse(journal().needsCleanup());
         MOVES.forEach(m -> assertTrue(List.of(m.from(), m.to()).contains(replicas(m)), m + " is at " + replicas(m)));
     }
 
-    private List<Integer> replicas(Move move) {
+    private List<Integer> replicas(PartitionMove move) {
         return requireNonNull(cluster.placements.get(move.partition())).replicas();
     }
 
-    private void assertArrived(Run run) {
+    private void assertArrived(BalanceRun run) {
         assertClean();
         run.moves()
                 .forEach(m -> assertEquals(
-                        new Placement(m.to(), m.to(), m.to().getFirst()), cluster.placements.get(m.partition())));
+                        new PartitionPlacement(m.to(), m.to(), m.to().getFirst()), cluster.placements.get(m.partition())));
         assertEquals(
-                run.shifts().getFirst().to(),
+                run.logDirMoves().getFirst().to(),
                 requireNonNull(cluster.disks.get(SHIFT.replica())).directory());
     }
 
-    private void assertFails(String cause, Run run) {
+    private void assertFails(String cause, BalanceRun run) {
         String message = String.valueOf(
-                assertThrows(Failure.class, () -> balancer().execute(run)).getMessage());
+                assertThrows(CommandException.class, () -> balancer().execute(run)).getMessage());
         assertTrue(message.contains(cause), message);
     }
 
     @Test
-    void smallMovesOfAWaveDoNotComeAtOnce() {
+    void smallMovesOfAWaveAreStaggered() {
         balancer().execute(RUN);
         assertArrived(RUN);
         assertEquals(1, cluster.mostAtOnce);
     }
 
     @Test
-    void aRunGoesInWavesAndRollingBackTwiceIsRollingBackOnce() {
+    void runProceedsInWavesAndRollbackIsIdempotent() {
         cluster.copyMs = 5_000;
         balancer().execute(RUN);
         assertArrived(RUN);
         assertEquals(2, cluster.mostAtOnce);
-        assertTrue(said.contains("Broker 2 keeps its own leader.replication.throttled.rate=77."));
+        assertTrue(messages.contains("Broker 2 keeps its own leader.replication.throttled.rate=77."));
         balancer().rollBack(SAME_RATE);
         balancer().rollBack(SAME_RATE);
-        assertArrived(RUN.back());
+        assertArrived(RUN.rolledBack());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {150, 15_000})
-    void killedAtEveryStepItCanGoOnOrBackOrBeCleanedUp(long copyMs) {
+    void runKilledAtAnyStepCanBeResumedRolledBackOrCleanedUp(long copyMs) {
         // The first two operations take the lease and note the run.
         for (int step = 2; ; step++) {
             for (int next = 0; next < 3; next++) {
@@ -164,7 +164,7 @@ final class BalancerTest implements Progress.Listener {
                     assertArrived(RUN);
                 } else if (next == 1) {
                     balancer().rollBack(SAME_RATE);
-                    assertArrived(RUN.back());
+                    assertArrived(RUN.rolledBack());
                 } else {
                     balancer().recover();
                     assertClean();
@@ -174,7 +174,7 @@ final class BalancerTest implements Progress.Listener {
     }
 
     @Test
-    void whoCleansUpMayBeKilledToo() {
+    void cleanupCanBeKilledToo() {
         boolean killed = true;
         for (int step = 0; killed; step++) {
             cluster = fresh();
@@ -187,7 +187,7 @@ final class BalancerTest implements Progress.Listener {
     }
 
     @Test
-    void anInterruptStopsInOrderAndStaysSet() {
+    void interruptStopsCleanlyAndStaysSet() {
         onceMoving(() -> {
             throw new InterruptException("Ctrl-C");
         });
@@ -208,21 +208,21 @@ final class BalancerTest implements Progress.Listener {
     }
 
     @Test
-    void copiesThatNeverCatchUpAreGivenUp() {
+    void replicasThatNeverCatchUpFailTheRun() {
         cluster.copyMs = Long.MAX_VALUE;
         assertFails("--throttle", RUN);
         assertClean();
     }
 
     @Test
-    void whatAnOperatorChangesMeanwhileStays() {
-        var raised = Map.of(Throttles.RATES.get(0), "5000", Throttles.RATES.get(1), "5000");
+    void concurrentOperatorChangesAreKept() {
+        var raised = Map.of(ReplicationThrottles.RATES.get(0), "5000", ReplicationThrottles.RATES.get(1), "5000");
         onceMoving(() -> {
-            cluster.configs.put(Throttles.broker(3), raised);
+            cluster.configs.put(ReplicationThrottles.broker(3), raised);
             cluster.place(MOVES.getLast().partition(), List.of(1));
         });
         balancer().execute(RUN);
-        assertEquals(raised, cluster.configs.get(Throttles.broker(3)));
+        assertEquals(raised, cluster.configs.get(ReplicationThrottles.broker(3)));
         assertEquals(List.of(1), replicas(MOVES.getLast()));
     }
 
@@ -234,8 +234,8 @@ final class BalancerTest implements Progress.Listener {
     }
 
     @Test
-    void aLivingBalancerKeepsTheLeaseAndOneThatWasFrozenGivesWay() {
-        Journal living = journal();
+    void liveBalancerKeepsTheLeaseAndFrozenOneLosesIt() {
+        BalanceJournal living = journal();
         living.acquire(false);
         var inside = new AtomicBoolean();
         cluster.beforeEach = () -> {
@@ -248,27 +248,27 @@ final class BalancerTest implements Progress.Listener {
 
         onceMoving(() -> balancer().rollBack(SAME_RATE));
         assertFails("has taken over", RUN);
-        assertArrived(RUN.back());
+        assertArrived(RUN.rolledBack());
     }
 
     @Test
-    void ofTwoThatClaimAtOnceTheFirstWins() {
-        Journal first = journal();
+    void firstOfTwoConcurrentLeaseClaimsWins() {
+        BalanceJournal first = journal();
         cluster.beforeEach = () -> {
             cluster.beforeEach = () -> {};
             first.acquire(false);
         };
         assertFails("has taken over", RUN);
-        first.confirm();
+        first.requireLease();
     }
 
     @Test
     void continuousBalancingDoesNotUndoARollbackUntilItIsResumed() {
-        cluster.entries.add(new JournalLog.Entry("run", "somebody's test message"));
+        cluster.entries.add(new BalanceJournalLog.Entry("run", "somebody's test message"));
         balancer().execute(RUN.automatic(true));
         balancer().rollBack(SAME_RATE);
         balancer().execute(RUN.automatic(true));
-        assertArrived(RUN.back());
+        assertArrived(RUN.rolledBack());
         balancer().resume(SAME_RATE);
         balancer().execute(RUN.automatic(true));
         assertArrived(RUN);

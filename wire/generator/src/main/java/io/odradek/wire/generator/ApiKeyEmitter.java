@@ -11,41 +11,41 @@ final class ApiKeyEmitter {
     private ApiKeyEmitter() {}
 
     /** OffsetForLeaderEpochRequest becomes OFFSET_FOR_LEADER_EPOCH. */
-    static String constant(Spec spec) {
+    static String constant(MessageSpec spec) {
         return spec.apiName().replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
     }
 
-    private static List<Spec> requests(Map<String, Spec> specs) {
-        List<Spec> requests = new ArrayList<>();
-        for (Spec spec : specs.values()) {
-            if (spec.kind() == Spec.Kind.REQUEST) {
-                Spec response = specs.get(spec.apiName() + "Response");
+    private static List<MessageSpec> requests(Map<String, MessageSpec> specs) {
+        List<MessageSpec> requests = new ArrayList<>();
+        for (MessageSpec spec : specs.values()) {
+            if (spec.kind() == MessageSpec.Kind.REQUEST) {
+                MessageSpec response = specs.get(spec.apiName() + "Response");
                 if (response == null || !response.versions().equals(spec.versions())) {
                     throw new IllegalStateException(spec.name() + " and its response differ in versions");
                 }
                 requests.add(spec);
             }
         }
-        requests.sort(Comparator.comparingInt(Spec::apiKey));
+        requests.sort(Comparator.comparingInt(MessageSpec::apiKey));
         return requests;
     }
 
-    static String apiKeys(Map<String, Spec> specs) {
-        JavaText java = new JavaText();
+    static String apiKeys(Map<String, MessageSpec> specs) {
+        JavaSourceBuilder java = new JavaSourceBuilder();
         java.line("package io.odradek.wire.api;")
                 .blank()
                 .line("import org.jspecify.annotations.Nullable;")
                 .blank()
                 .line("/** Every API of the protocol. Generated from its specifications. */")
                 .line("public enum ApiKey {");
-        List<Spec> requests = requests(specs);
-        for (Spec r : requests) {
+        List<MessageSpec> requests = requests(specs);
+        for (MessageSpec r : requests) {
             int max = r.versions().max();
             java.line(constant(r)
                     + "("
                     + r.apiKey()
                     + ", "
-                    + JavaText.quoted(r.apiName())
+                    + JavaSourceBuilder.quoted(r.apiName())
                     + ", "
                     + r.versions().min()
                     + ", "
@@ -152,8 +152,8 @@ final class ApiKeyEmitter {
             }
             """;
 
-    static String messages(Map<String, Spec> specs) {
-        JavaText java = new JavaText();
+    static String messages(Map<String, MessageSpec> specs) {
+        JavaSourceBuilder java = new JavaSourceBuilder();
         java.line("package io.odradek.wire.message;")
                 .blank()
                 .line("import io.odradek.wire.api.ApiKey;")
@@ -168,7 +168,7 @@ final class ApiKeyEmitter {
             java.blank()
                     .line("public static " + kind + " read" + kind + "(ApiKey key, WireReader in, short version) {")
                     .line("return switch (key) {");
-            for (Spec r : requests(specs)) {
+            for (MessageSpec r : requests(specs)) {
                 java.line("case " + constant(r) + " -> " + r.apiName() + kind + ".read(in, version);");
             }
             java.line("};").line("}");

@@ -4,10 +4,10 @@ import java.util.Optional;
 
 /** Writes the method by which a response tells every error code that it has, however deep. */
 final class ErrorsEmitter {
-    private final JavaText java;
-    private final Spec spec;
+    private final JavaSourceBuilder java;
+    private final MessageSpec spec;
 
-    ErrorsEmitter(JavaText java, Spec spec) {
+    ErrorsEmitter(JavaSourceBuilder java, MessageSpec spec) {
         this.java = java;
         this.spec = spec;
     }
@@ -18,8 +18,8 @@ final class ErrorsEmitter {
         java.line("}").blank();
     }
 
-    private void walk(Struct struct, String owner, int depth) {
-        for (Field field : struct.fields()) {
+    private void walk(StructSpec struct, String owner, int depth) {
+        for (FieldSpec field : struct.fields()) {
             String value = owner + "." + field.camel() + "()";
             if (isCode(field)) {
                 java.line("each.accept(" + value + ");");
@@ -32,12 +32,12 @@ final class ErrorsEmitter {
         }
     }
 
-    private static boolean isCode(Field field) {
-        return field.type() == Type.Scalar.INT16 && field.name().endsWith("ErrorCode");
+    private static boolean isCode(FieldSpec field) {
+        return field.type() == FieldType.Scalar.INT16 && field.name().endsWith("ErrorCode");
     }
 
-    private Optional<Struct> partsWithCodes(Field field) {
-        return field.type() instanceof Type.Array(Type.Ref(String name))
+    private Optional<StructSpec> partsWithCodes(FieldSpec field) {
+        return field.type() instanceof FieldType.Array(FieldType.Ref(String name))
                 ? Optional.of(spec.struct(name))
                         .filter(part -> part.fields().stream()
                                 .anyMatch(inner ->

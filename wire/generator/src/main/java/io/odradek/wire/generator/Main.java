@@ -31,40 +31,40 @@ final class Main {
 
     /** Under names of their own, for our metadata log has a TopicRecord, too. */
     private static void addMetadata(Path jar, SortedMap<String, String> sources) throws IOException {
-        Map<String, Spec> records = new TreeMap<>();
+        Map<String, MessageSpec> records = new TreeMap<>();
         SpecJar.read(jar, "common/metadata/").forEach((spec, json) -> {
             String name = "Kraft" + spec.replaceFirst("Record$", "");
-            records.put(name, Merge.today(((ObjectNode) json).put("name", name)));
+            records.put(name, SpecMerger.single(((ObjectNode) json).put("name", name)));
         });
         addSources(records, sources);
     }
 
     private static void addRecords(String name, String topic, Path jar, SortedMap<String, String> sources)
             throws IOException {
-        Map<String, Spec> records = new TreeMap<>();
-        SpecJar.read(jar).forEach((spec, json) -> records.put(spec, Merge.today(json)));
+        Map<String, MessageSpec> records = new TreeMap<>();
+        SpecJar.read(jar).forEach((spec, json) -> records.put(spec, SpecMerger.single(json)));
         addSources(records, sources);
         sources.put("io/odradek/wire/coordinator/" + name + ".java", RecordTypesEmitter.emit(name, topic, records));
     }
 
-    static Map<String, Spec> specs(Path todaysJar, Path yesterdaysJar) throws IOException {
-        var today = SpecJar.read(todaysJar);
-        var yesterday = SpecJar.read(yesterdaysJar);
+    static Map<String, MessageSpec> specs(Path currentJar, Path legacyJar) throws IOException {
+        var current = SpecJar.read(currentJar);
+        var legacy = SpecJar.read(legacyJar);
         // Key 74 under its former name; the wire is the same and today's specification covers it.
-        yesterday.keySet().removeIf(name -> name.startsWith("ListClientMetricsResources"));
-        Set<String> names = new TreeSet<>(today.keySet());
-        names.addAll(yesterday.keySet());
-        Map<String, Spec> specs = new TreeMap<>();
+        legacy.keySet().removeIf(name -> name.startsWith("ListClientMetricsResources"));
+        Set<String> names = new TreeSet<>(current.keySet());
+        names.addAll(legacy.keySet());
+        Map<String, MessageSpec> specs = new TreeMap<>();
         for (String name : names) {
-            Spec spec = Merge.merge(today.get(name), yesterday.get(name));
+            MessageSpec spec = SpecMerger.merge(current.get(name), legacy.get(name));
             if (spec != null) {
-                specs.put(name, Overlay.apply(spec));
+                specs.put(name, TaggedFieldOverlay.apply(spec));
             }
         }
         return specs;
     }
 
-    private static SortedMap<String, String> sources(Map<String, Spec> specs) {
+    private static SortedMap<String, String> sources(Map<String, MessageSpec> specs) {
         SortedMap<String, String> sources = new TreeMap<>();
         addSources(specs, sources);
         sources.put("io/odradek/wire/api/ApiKey.java", ApiKeyEmitter.apiKeys(specs));
@@ -72,21 +72,21 @@ final class Main {
         return sources;
     }
 
-    private static void addSources(Map<String, Spec> specs, Map<String, String> sources) {
+    private static void addSources(Map<String, MessageSpec> specs, Map<String, String> sources) {
         specs.forEach((name, spec) -> sources.put(
                 "io/odradek/wire/%s/%s.java".formatted(spec.kind().area(), name), MessageEmitter.emit(spec)));
     }
 
     /** Touches only what has changed, so that the compiler sees nothing to do when nothing did. */
-    private static void write(Path folder, SortedMap<String, String> sources) throws IOException {
-        Files.createDirectories(folder);
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static void write(Path directory, SortedMap<String, String> sources) throws IOException {
+        Files.createDirectories(directory);
+        try (Stream<Path> files = Files.walk(directory)) {
             files.filter(Files::isRegularFile)
-                    .filter(f -> !sources.containsKey(folder.relativize(f).toString()))
+                    .filter(f -> !sources.containsKey(directory.relativize(f).toString()))
                     .forEach(Main::delete);
         }
         for (Map.Entry<String, String> source : sources.entrySet()) {
-            Path file = folder.resolve(source.getKey());
+            Path file = directory.resolve(source.getKey());
             if (Files.exists(file) && Files.readString(file).equals(source.getValue())) {
                 continue;
             }

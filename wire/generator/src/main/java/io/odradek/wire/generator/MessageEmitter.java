@@ -24,8 +24,8 @@ final class MessageEmitter {
 
     private MessageEmitter() {}
 
-    static String emit(Spec spec) {
-        JavaText java = new JavaText();
+    static String emit(MessageSpec spec) {
+        JavaSourceBuilder java = new JavaSourceBuilder();
         java.line("package io.odradek.wire." + spec.kind().area() + ";").blank();
         IMPORTS.forEach(i -> java.line("import " + i + ";"));
         java.blank()
@@ -42,14 +42,14 @@ final class MessageEmitter {
                 .line("/** Above every version if none is flexible. */")
                 .line("public static final short FIRST_FLEXIBLE_VERSION = " + firstFlexible(spec) + ";")
                 .blank();
-        if (spec.kind() == Spec.Kind.REQUEST || spec.kind() == Spec.Kind.RESPONSE) {
+        if (spec.kind() == MessageSpec.Kind.REQUEST || spec.kind() == MessageSpec.Kind.RESPONSE) {
             java.line("@Override")
                     .line("public ApiKey apiKey() {")
                     .line("return ApiKey." + ApiKeyEmitter.constant(spec) + ";")
                     .line("}")
                     .blank();
         }
-        if (spec.kind() == Spec.Kind.RESPONSE
+        if (spec.kind() == MessageSpec.Kind.RESPONSE
                 && spec.root().fields().stream().anyMatch(field -> field.camel().equals(THROTTLE))) {
             java.line("@Override")
                     .line("public " + spec.name() + " throttled(int milliseconds) {")
@@ -57,10 +57,10 @@ final class MessageEmitter {
                     .line("}")
                     .blank();
         }
-        if (spec.kind() == Spec.Kind.RESPONSE) {
+        if (spec.kind() == MessageSpec.Kind.RESPONSE) {
             new ErrorsEmitter(java, spec).emit();
         }
-        if (spec.kind() == Spec.Kind.COORDINATOR_KEY) {
+        if (spec.kind() == MessageSpec.Kind.COORDINATOR_KEY) {
             java.line("public static final short TYPE = " + spec.apiKey() + ";")
                     .blank()
                     .line("@Override")
@@ -69,11 +69,11 @@ final class MessageEmitter {
                     .line("}")
                     .blank();
         }
-        if (spec.kind() == Spec.Kind.METADATA) {
+        if (spec.kind() == MessageSpec.Kind.METADATA) {
             java.line("public static final short TYPE = " + spec.apiKey() + ";").blank();
         }
         top.members();
-        for (Struct inner : spec.inner()) {
+        for (StructSpec inner : spec.inner()) {
             StructEmitter emitter = new StructEmitter(java, spec, inner);
             java.blank().line("public record " + inner.name() + "(" + emitter.components() + ") {");
             emitter.members();
@@ -82,7 +82,7 @@ final class MessageEmitter {
         return java.line("}").toString();
     }
 
-    static int firstFlexible(Spec spec) {
+    static int firstFlexible(MessageSpec spec) {
         VersionSet flexible = spec.flexible();
         if (flexible.isEmpty()) {
             return Short.MAX_VALUE;
@@ -95,7 +95,7 @@ final class MessageEmitter {
         return flexible.min();
     }
 
-    private static String interfaceOf(Spec spec) {
+    private static String interfaceOf(MessageSpec spec) {
         return switch (spec.kind()) {
             case REQUEST -> "Request";
             case RESPONSE -> "Response";

@@ -5,17 +5,17 @@ import java.util.stream.Collectors;
 
 /** A structure's {@code read}: one local variable a field, in the order of the wire. */
 final class ReadEmitter {
-    private final JavaText java;
-    private final Spec spec;
-    private final Struct struct;
-    private final Values values;
+    private final JavaSourceBuilder java;
+    private final MessageSpec spec;
+    private final StructSpec struct;
+    private final FieldExpressions fieldExpressions;
     private final boolean top;
 
-    ReadEmitter(JavaText java, Spec spec, Struct struct, Values values) {
+    ReadEmitter(JavaSourceBuilder java, MessageSpec spec, StructSpec struct, FieldExpressions fieldExpressions) {
         this.java = java;
         this.spec = spec;
         this.struct = struct;
-        this.values = values;
+        this.fieldExpressions = fieldExpressions;
         this.top = struct.name().equals(spec.name());
     }
 
@@ -30,7 +30,7 @@ final class ReadEmitter {
             java.line("boolean flexible = " + condition + ";");
         }
         struct.fields().forEach(this::local);
-        List<Field> tagged = struct.taggedFields();
+        List<FieldSpec> tagged = struct.taggedFields();
         if (tagged.isEmpty()) {
             java.when(sometimes ? "flexible" : condition, "in.skipTags(" + name() + ");");
         } else {
@@ -38,30 +38,30 @@ final class ReadEmitter {
             tags(tagged);
             java.line("}");
         }
-        String args = struct.fields().stream().map(Field::local).collect(Collectors.joining(", "));
+        String args = struct.fields().stream().map(FieldSpec::local).collect(Collectors.joining(", "));
         java.line("return new " + struct.name() + "(" + args + ");").line("}").blank();
     }
 
-    private void local(Field f) {
+    private void local(FieldSpec f) {
         String condition = f.mandatory().conditionAmong(struct.reachable());
-        String variable = Values.javaType(f.type()) + " " + f.local() + " = ";
-        String read = values.read(f);
+        String variable = FieldExpressions.javaType(f.type()) + " " + f.local() + " = ";
+        String read = fieldExpressions.read(f);
         java.line(variable
                 + switch (condition) {
                     case "true" -> read;
-                    case "false" -> Values.defaultOf(f);
-                    default -> condition + " ? (" + read + ") : " + Values.defaultOf(f);
+                    case "false" -> FieldExpressions.defaultOf(f);
+                    default -> condition + " ? (" + read + ") : " + FieldExpressions.defaultOf(f);
                 }
                 + ";");
     }
 
-    private void tags(List<Field> tagged) {
+    private void tags(List<FieldSpec> tagged) {
         VersionSet flexible = struct.reachable().and(spec.flexible());
         java.line("for (int n = in.tagCount(" + name() + "); n > 0; n--) {")
                 .line("int tag = in.uvarint(" + name() + ");")
                 .line("int end = in.tagEnd(" + name() + ");")
                 .line("switch (tag) {");
-        for (Field f : tagged) {
+        for (FieldSpec f : tagged) {
             String condition = f.tagged().conditionAmong(flexible);
             java.line("case " + f.tag() + " -> {");
             if (condition.equals("true")) {
@@ -76,11 +76,11 @@ final class ReadEmitter {
         java.line("default -> in.skipTo(end);").line("}").line("}");
     }
 
-    private void read(Field f) {
-        java.line(f.local() + " = " + values.read(f) + ";").line("in.expectEnd(" + values.path(f) + ", end);");
+    private void read(FieldSpec f) {
+        java.line(f.local() + " = " + fieldExpressions.read(f) + ";").line("in.expectEnd(" + fieldExpressions.path(f) + ", end);");
     }
 
     private String name() {
-        return JavaText.quoted(top ? spec.name() : spec.name() + "." + struct.name());
+        return JavaSourceBuilder.quoted(top ? spec.name() : spec.name() + "." + struct.name());
     }
 }

@@ -8,12 +8,12 @@ import java.util.Map;
 final class RecordTypesEmitter {
     private RecordTypesEmitter() {}
 
-    static String emit(String name, String topic, Map<String, Spec> specs) {
-        List<Spec> keys = specs.values().stream()
-                .filter(s -> s.kind() == Spec.Kind.COORDINATOR_KEY)
-                .sorted(Comparator.comparingInt(Spec::apiKey))
+    static String emit(String name, String topic, Map<String, MessageSpec> specs) {
+        List<MessageSpec> keys = specs.values().stream()
+                .filter(s -> s.kind() == MessageSpec.Kind.COORDINATOR_KEY)
+                .sorted(Comparator.comparingInt(MessageSpec::apiKey))
                 .toList();
-        JavaText java = new JavaText();
+        JavaSourceBuilder java = new JavaSourceBuilder();
         java.line("package io.odradek.wire.coordinator;")
                 .blank()
                 .line("import io.odradek.wire.codec.WireReader;")
@@ -26,7 +26,7 @@ final class RecordTypesEmitter {
                 .line("/** Null if the type is not known. */")
                 .line("public static @Nullable CoordinatorKey readKey(short type, WireReader in)" + " {")
                 .line("return switch (type) {");
-        for (Spec key : keys) {
+        for (MessageSpec key : keys) {
             java.line("case " + key.apiKey() + " -> " + key.name() + ".read(in, " + key.name() + ".MIN_VERSION);");
         }
         java.line("default -> null;")
@@ -37,7 +37,7 @@ final class RecordTypesEmitter {
                 .line("public static @Nullable CoordinatorValue readValue(short type, WireReader"
                         + " in, short version) {")
                 .line("return switch (type) {");
-        for (Spec key : keys) {
+        for (MessageSpec key : keys) {
             String value = key.name().substring(0, key.name().length() - "Key".length()) + "Value";
             if (!specs.containsKey(value)) {
                 throw new IllegalStateException(key.name() + " has no " + value);

@@ -16,20 +16,20 @@ final class SpecJar {
     static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
-    private static final String FOLDER = "common/message/";
+    private static final String DIRECTORY = "common/message/";
 
     private SpecJar() {}
 
     /** All specifications by message name. */
     static SortedMap<String, JsonNode> read(Path jar) throws IOException {
-        return read(jar, FOLDER);
+        return read(jar, DIRECTORY);
     }
 
-    static SortedMap<String, JsonNode> read(Path jar, String folder) throws IOException {
+    static SortedMap<String, JsonNode> read(Path jar, String directory) throws IOException {
         SortedMap<String, JsonNode> specs = new TreeMap<>();
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : (Iterable<ZipEntry>) zip.stream().map(ZipEntry.class::cast)::iterator) {
-                if (!entry.getName().startsWith(folder) || !entry.getName().endsWith(".json")) {
+                if (!entry.getName().startsWith(directory) || !entry.getName().endsWith(".json")) {
                     continue;
                 }
                 try (InputStream in = zip.getInputStream(entry)) {
@@ -39,7 +39,7 @@ final class SpecJar {
             }
         }
         if (specs.isEmpty()) {
-            throw new IOException("no " + folder + "*.json in " + jar);
+            throw new IOException("no " + directory + "*.json in " + jar);
         }
         return specs;
     }

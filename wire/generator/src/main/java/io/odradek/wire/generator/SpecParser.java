@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** From one message's JSON to a {@link Spec} of some of the versions the JSON describes. */
+/** From one message's JSON to a {@link MessageSpec} of some of the versions the JSON describes. */
 final class SpecParser {
     private final VersionSet wanted;
     private final VersionSet flexible;
-    private final Map<String, Struct> structs = new LinkedHashMap<>();
+    private final Map<String, StructSpec> structs = new LinkedHashMap<>();
 
     private SpecParser(VersionSet wanted, VersionSet flexible) {
         this.wanted = wanted;
@@ -26,23 +26,23 @@ final class SpecParser {
     }
 
     /** Reads the versions in {@code limit}, as if the JSON knew no others. */
-    static Spec parse(JsonNode json, VersionSet limit) {
+    static MessageSpec parse(JsonNode json, VersionSet limit) {
         VersionSet wanted = validVersions(json).and(limit);
         VersionSet flexible =
                 VersionSet.parse(json.get("flexibleVersions").asText()).and(wanted);
         String name = json.get("name").asText();
         SpecParser parser = new SpecParser(wanted, flexible);
         // First in the map, though its parts are known only at the end.
-        parser.structs.put(name, new Struct(name, List.of(), wanted));
+        parser.structs.put(name, new StructSpec(name, List.of(), wanted));
         parser.struct(name, json.path("fields"));
         for (JsonNode common : json.path("commonStructs")) {
             parser.struct(common.get("name").asText(), common.get("fields"));
         }
         Set<String> listeners = new LinkedHashSet<>();
         json.path("listeners").forEach(l -> listeners.add(l.asText()));
-        return new Spec(
+        return new MessageSpec(
                 name,
-                Spec.Kind.valueOf(
+                MessageSpec.Kind.valueOf(
                         json.get("type").asText().toUpperCase(Locale.ROOT).replace('-', '_')),
                 json.path("apiKey").asInt(-1),
                 wanted,
@@ -53,9 +53,9 @@ final class SpecParser {
     }
 
     private void struct(String name, JsonNode fields) {
-        List<Field> parsed = new ArrayList<>();
+        List<FieldSpec> parsed = new ArrayList<>();
         for (JsonNode json : fields) {
-            Field field = field(json);
+            FieldSpec field = field(json);
             parsed.add(field);
             if (json.has("fields")) {
                 String inner = structName(field.type());
@@ -65,15 +65,15 @@ final class SpecParser {
                 struct(inner, json.get("fields"));
             }
         }
-        structs.put(name, new Struct(name, parsed, wanted));
+        structs.put(name, new StructSpec(name, parsed, wanted));
     }
 
-    Field field(JsonNode json) {
-        Type type = Type.parse(json.get("type").asText());
+    FieldSpec field(JsonNode json) {
+        FieldType type = FieldType.parse(json.get("type").asText());
         // A tagged field need not say twice where it occurs.
         String tagged = json.path("taggedVersions").asText("none");
         VersionSet present = versions(json, "versions", tagged).and(wanted);
-        return new Field(
+        return new FieldSpec(
                 capitalized(json.get("name").asText()),
                 type,
                 present,
@@ -86,7 +86,7 @@ final class SpecParser {
     }
 
     /** A parser of single fields to add to a message that exists already. */
-    static SpecParser forFieldsOf(Spec spec) {
+    static SpecParser forFieldsOf(MessageSpec spec) {
         return new SpecParser(spec.versions(), spec.flexible());
     }
 
@@ -95,21 +95,21 @@ final class SpecParser {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static VersionSet versions(JsonNode json, String key, String otherwise) {
-        return VersionSet.parse(json.path(key).asText(otherwise));
+    private static VersionSet versions(JsonNode json, String key, String fallback) {
+        return VersionSet.parse(json.path(key).asText(fallback));
     }
 
-    private static @Nullable String defaultText(JsonNode json, Type type) {
+    private static @Nullable String defaultText(JsonNode json, FieldType type) {
         String text = json.path("default").asText("");
         // Record data has no empty value of its own, so "none" is null for it without being told.
-        return text.equals("null") || type == Type.Scalar.RECORDS ? null : text;
+        return text.equals("null") || type == FieldType.Scalar.RECORDS ? null : text;
     }
 
-    private static String structName(Type type) {
+    private static String structName(FieldType type) {
         return switch (type) {
-            case Type.Ref ref -> ref.struct();
-            case Type.Array array -> structName(array.element());
-            case Type.Scalar scalar -> throw new IllegalStateException(scalar + " cannot have fields");
+            case FieldType.Ref ref -> ref.struct();
+            case FieldType.Array array -> structName(array.element());
+            case FieldType.Scalar scalar -> throw new IllegalStateException(scalar + " cannot have fields");
         };
     }
 }

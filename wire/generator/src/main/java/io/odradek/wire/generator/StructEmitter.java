@@ -7,40 +7,40 @@ import java.util.stream.Collectors;
 
 /** The members of one structure's record. */
 final class StructEmitter {
-    private final JavaText java;
-    private final Spec spec;
-    private final Struct struct;
-    private final Values values;
+    private final JavaSourceBuilder java;
+    private final MessageSpec spec;
+    private final StructSpec struct;
+    private final FieldExpressions fieldExpressions;
     private final boolean top;
 
     /** What outsiders may call: a message's own methods, but not its parts'. */
     private final String access;
 
-    StructEmitter(JavaText java, Spec spec, Struct struct) {
+    StructEmitter(JavaSourceBuilder java, MessageSpec spec, StructSpec struct) {
         this.java = java;
         this.spec = spec;
         this.struct = struct;
-        this.values = new Values(spec, struct);
+        this.fieldExpressions = new FieldExpressions(spec, struct);
         this.top = struct.name().equals(spec.name());
         this.access = top ? "public " : "";
     }
 
     String components() {
-        return struct.fields().stream().map(Values::component).collect(Collectors.joining(", "));
+        return struct.fields().stream().map(FieldExpressions::component).collect(Collectors.joining(", "));
     }
 
     void members() {
-        if (!top && Structs.usedAlone(spec, struct.name())) {
+        if (!top && StructUsage.usedAlone(spec, struct.name())) {
             java.line("static final " + struct.name() + " DEFAULT = builder().build();")
                     .blank();
         }
-        new ReadEmitter(java, spec, struct, values).emit();
+        new ReadEmitter(java, spec, struct, fieldExpressions).emit();
         write();
         size();
-        if (Structs.hasRecords(spec, struct)) {
+        if (StructUsage.hasRecords(spec, struct)) {
             recordBytes();
         }
-        if (!top && Structs.usedInList(spec, struct.name())) {
+        if (!top && StructUsage.usedInList(spec, struct.name())) {
             lists();
         }
         builder();
@@ -64,29 +64,29 @@ final class StructEmitter {
         java.line(access + "void write(WireWriter out, short version) {");
         checkVersion();
         defineFlexible();
-        for (Field f : struct.fields()) {
-            java.when(f.mandatory().conditionAmong(struct.reachable()), values.write(f));
+        for (FieldSpec f : struct.fields()) {
+            java.when(f.mandatory().conditionAmong(struct.reachable()), fieldExpressions.write(f));
             VersionSet absent = struct.reachable().minus(f.present());
             if (!f.ignorable() && !absent.isEmpty()) {
                 String condition = absent.conditionAmong(struct.reachable());
-                java.line("if ((" + condition + ") && " + Values.differs(f) + ") {")
-                        .line("throw UnsupportedVersionException.field(" + values.path(f) + ", version);")
+                java.line("if ((" + condition + ") && " + FieldExpressions.differs(f) + ") {")
+                        .line("throw UnsupportedVersionException.field(" + fieldExpressions.path(f) + ", version);")
                         .line("}");
             }
         }
-        List<Field> tagged = struct.taggedFields();
+        List<FieldSpec> tagged = struct.taggedFields();
         if (tagged.isEmpty()) {
             java.when(flexible(), "out.noTags();");
         } else {
             openFlexible();
-            for (Field f : tagged) {
+            for (FieldSpec f : tagged) {
                 java.line("boolean " + has(f) + " = " + carried(f) + ";");
             }
             java.line("out.uvarint(" + count(tagged) + ");");
-            for (Field f : tagged) {
+            for (FieldSpec f : tagged) {
                 java.line("if (" + has(f) + ") {")
-                        .line("out.tag(" + f.tag() + ", " + values.size(f) + ");")
-                        .line(values.write(f))
+                        .line("out.tag(" + f.tag() + ", " + fieldExpressions.size(f) + ");")
+                        .line(fieldExpressions.write(f))
                         .line("}");
             }
             java.line("}");
@@ -99,21 +99,21 @@ final class StructEmitter {
         java.line(access + "int size(short version) {");
         defineFlexible();
         Map<String, Integer> fixed = new LinkedHashMap<>();
-        for (Field f : struct.mandatoryFields()) {
-            if (f.type() instanceof Type.Scalar scalar && scalar.width > 0) {
+        for (FieldSpec f : struct.mandatoryFields()) {
+            if (f.type() instanceof FieldType.Scalar scalar && scalar.width > 0) {
                 fixed.merge(f.mandatory().conditionAmong(struct.reachable()), scalar.width, Integer::sum);
             }
         }
-        List<Field> tagged = struct.taggedFields();
+        List<FieldSpec> tagged = struct.taggedFields();
         if (tagged.isEmpty() && flexible().equals("true")) {
             fixed.merge("true", 1, Integer::sum);
         }
         Integer always = fixed.remove("true");
         java.line("int size = " + (always == null ? 0 : always) + ";");
         fixed.forEach((condition, width) -> java.when(condition, "size += " + width + ";"));
-        for (Field f : struct.mandatoryFields()) {
-            if (!(f.type() instanceof Type.Scalar scalar && scalar.width > 0)) {
-                java.when(f.mandatory().conditionAmong(struct.reachable()), "size += " + values.size(f) + ";");
+        for (FieldSpec f : struct.mandatoryFields()) {
+            if (!(f.type() instanceof FieldType.Scalar scalar && scalar.width > 0)) {
+                java.when(f.mandatory().conditionAmong(struct.reachable()), "size += " + fieldExpressions.size(f) + ";");
             }
         }
         if (tagged.isEmpty()) {
@@ -123,10 +123,10 @@ final class StructEmitter {
         } else {
             openFlexible();
             java.line("int tags = 0;");
-            for (Field f : tagged) {
+            for (FieldSpec f : tagged) {
                 String content = f.camel() + "Size";
                 java.line("if (" + carried(f) + ") {")
-                        .line("int " + content + " = " + values.size(f) + ";")
+                        .line("int " + content + " = " + fieldExpressions.size(f) + ";")
                         .line("size += Sizes.uvarint("
                                 + f.tag()
                                 + ") + Sizes.uvarint("
@@ -146,32 +146,32 @@ final class StructEmitter {
         java.line(flexible().equals("true") ? "{" : "if (flexible) {");
     }
 
-    private static String has(Field f) {
+    private static String has(FieldSpec f) {
         return "has" + f.name();
     }
 
-    private static String count(List<Field> tagged) {
+    private static String count(List<FieldSpec> tagged) {
         return tagged.stream().map(f -> "(" + has(f) + " ? 1 : 0)").collect(Collectors.joining(" + "));
     }
 
     /** Whether the version has the tagged field and the value is worth a tag. */
-    private String carried(Field f) {
+    private String carried(FieldSpec f) {
         VersionSet flexibleHere = struct.reachable().and(spec.flexible());
         String condition = f.tagged().conditionAmong(flexibleHere);
-        String differs = Values.differs(f);
+        String differs = FieldExpressions.differs(f);
         return condition.equals("true") ? differs : "(" + condition + ") && " + differs;
     }
 
     private void recordBytes() {
         override();
         java.line(access + "int recordBytes(short version) {").line("int bytes = 0;");
-        for (Field f : struct.mandatoryFields()) {
+        for (FieldSpec f : struct.mandatoryFields()) {
             String self = f.self();
             String condition = f.mandatory().conditionAmong(struct.reachable());
-            if (f.type() == Type.Scalar.RECORDS) {
+            if (f.type() == FieldType.Scalar.RECORDS) {
                 java.when(condition, "bytes += " + self + " == null ? 0 : " + self + ".sizeInBytes();");
-            } else if (f.type() instanceof Type.Array(Type.Ref ref)
-                    && Structs.hasRecords(spec, spec.struct(ref.struct()))) {
+            } else if (f.type() instanceof FieldType.Array(FieldType.Ref ref)
+                    && StructUsage.hasRecords(spec, spec.struct(ref.struct()))) {
                 java.when(
                         condition,
                         "for (" + ref.struct() + " item : " + self + ") bytes += item.recordBytes(version);");
@@ -216,7 +216,7 @@ final class StructEmitter {
     }
 
     private void builder() {
-        List<Field> fields = struct.fields();
+        List<FieldSpec> fields = struct.fields();
         java.line("/** Begins with every field at its default. */")
                 .line("public static Builder builder() {")
                 .line("return new Builder();")
@@ -226,15 +226,15 @@ final class StructEmitter {
                 .line("Builder builder = new Builder();");
         fields.forEach(f -> java.line("builder." + f.camel() + " = " + f.camel() + ";"));
         java.line("return builder;").line("}").blank().line("public static final class Builder {");
-        fields.forEach(f -> java.line("private " + Values.component(f) + " = " + Values.defaultOf(f) + ";"));
+        fields.forEach(f -> java.line("private " + FieldExpressions.component(f) + " = " + FieldExpressions.defaultOf(f) + ";"));
         java.line("private Builder() {}");
-        for (Field f : fields) {
-            java.line("public Builder " + f.camel() + "(" + Values.component(f) + ") {")
+        for (FieldSpec f : fields) {
+            java.line("public Builder " + f.camel() + "(" + FieldExpressions.component(f) + ") {")
                     .line("this." + f.camel() + " = " + f.camel() + ";")
                     .line("return this;")
                     .line("}");
         }
-        String args = fields.stream().map(Field::camel).collect(Collectors.joining(", "));
+        String args = fields.stream().map(FieldSpec::camel).collect(Collectors.joining(", "));
         java.line("public " + struct.name() + " build() {")
                 .line("return new " + struct.name() + "(" + args + ");")
                 .line("}")
@@ -250,7 +250,7 @@ final class StructEmitter {
     private void checkVersion() {
         if (top) {
             java.line("UnsupportedVersionException.check("
-                    + JavaText.quoted(spec.name())
+                    + JavaSourceBuilder.quoted(spec.name())
                     + ", version, MIN_VERSION, MAX_VERSION);");
         }
     }

@@ -33,11 +33,11 @@ public final class ClassicGroup implements Group {
     private final String groupId;
     private final Map<String, ClassicMember> members = new LinkedHashMap<>();
     private final Map<String, String> memberIdByInstance = new HashMap<>();
-    private final Map<String, Integer> supporters = new HashMap<>();
+    private final Map<String, Integer> protocolSupport = new HashMap<>();
     private final Set<String> pending = new LinkedHashSet<>();
-    private final Set<String> notSynced = new LinkedHashSet<>();
+    private final Set<String> pendingSync = new LinkedHashSet<>();
 
-    private ClassicState state = ClassicState.EMPTY;
+    private ClassicGroupState state = ClassicGroupState.EMPTY;
     private String protocolType = "";
     private int generation;
     private @Nullable String protocol;
@@ -47,13 +47,13 @@ public final class ClassicGroup implements Group {
     private boolean inLog;
     private long memberBytes;
     private LongConsumer account = _ -> {};
-    private @Nullable Subscriptions subscriptions;
+    private @Nullable ClassicSubscriptions subscriptions;
 
     /** While it prepares its first generation since it was empty: since when members gather. */
-    OptionalLong gatheringSinceMs = OptionalLong.empty();
+    OptionalLong initialDelayStartMs = OptionalLong.empty();
 
     /** Whether somebody came since the last look at who has gathered. */
-    boolean someoneCame;
+    boolean newMemberAdded;
 
     ClassicGroup(String groupId, long stateSinceMs) {
         this.groupId = groupId;
@@ -72,7 +72,7 @@ public final class ClassicGroup implements Group {
 
     @Override
     public String stateName() {
-        return state.shown();
+        return state.displayName();
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class ClassicGroup implements Group {
             return false;
         }
         if (subscriptions == null) {
-            subscriptions = Subscriptions.of(protocolType, members.values());
+            subscriptions = ClassicSubscriptions.of(protocolType, members.values());
         }
         return subscriptions.mayContain(topic);
     }
@@ -112,7 +112,7 @@ public final class ClassicGroup implements Group {
         }
         member(memberId, groupInstanceId);
         checkGeneration(generationOrEpoch);
-        if (state == ClassicState.COMPLETING_REBALANCE) {
+        if (state == ClassicGroupState.COMPLETING_REBALANCE) {
             throw new GroupException(
                     ErrorCode.REBALANCE_IN_PROGRESS,
                     "Generation " + generation + " of group " + groupId + " is not assigned yet.");
@@ -145,7 +145,7 @@ public final class ClassicGroup implements Group {
         return leaderId;
     }
 
-    ClassicState state() {
+    ClassicGroupState state() {
         return state;
     }
 
@@ -237,8 +237,8 @@ public final class ClassicGroup implements Group {
             joined++;
         }
         removePending(member.id());
-        support(member, 1);
-        someoneCame = true;
+        countProtocols(member, 1);
+        newMemberAdded = true;
     }
 
     void remove(ClassicMember member) {
@@ -249,8 +249,8 @@ public final class ClassicGroup implements Group {
         if (member.join != null) {
             joined--;
         }
-        notSynced.remove(member.id());
-        support(member, -1);
+        pendingSync.remove(member.id());
+        countProtocols(member, -1);
         if (isLeader(member)) {
             leaderId = members.isEmpty() ? null : members.keySet().iterator().next();
         }
@@ -272,9 +272,9 @@ public final class ClassicGroup implements Group {
             int rebalanceTimeoutMs,
             int sessionTimeoutMs,
             List<ClassicMember.Protocol> protocols) {
-        support(member, -1);
+        countProtocols(member, -1);
         member.update(rebalanceTimeoutMs, sessionTimeoutMs, protocols);
-        support(member, 1);
+        countProtocols(member, 1);
     }
 
     void assign(ClassicMember member, ByteBuffer assignment) {
@@ -294,19 +294,19 @@ public final class ClassicGroup implements Group {
         account.accept(bytes);
     }
 
-    private void support(ClassicMember member, int change) {
+    private void countProtocols(ClassicMember member, int change) {
         charge(change * member.heapBytes());
         subscriptions = null;
-        for (ClassicMember.Protocol own : member.protocols()) {
-            supporters.merge(own.name(), change, Integer::sum);
-            supporters.remove(own.name(), 0);
+        for (ClassicMember.Protocol protocolEntry : member.protocols()) {
+            protocolSupport.merge(protocolEntry.name(), change, Integer::sum);
+            protocolSupport.remove(protocolEntry.name(), 0);
         }
     }
 
     /** Parks a join; answers the one that was parked for the member before. */
     @Nullable
-    Parked<JoinGroupResponse> park(ClassicMember member, @Nullable Parked<JoinGroupResponse> join) {
-        Parked<JoinGroupResponse> former = member.join;
+    ParkedRequest<JoinGroupResponse> park(ClassicMember member, @Nullable ParkedRequest<JoinGroupResponse> join) {
+        ParkedRequest<JoinGroupResponse> former = member.join;
         joined += (join == null ? 0 : 1) - (former == null ? 0 : 1);
         member.join = join;
         return former;
@@ -337,7 +337,7 @@ public final class ClassicGroup implements Group {
             return false;
         }
         for (ClassicMember.Protocol candidate : protocols) {
-            int support = supporters.getOrDefault(candidate.name(), 0);
+            int support = protocolSupport.getOrDefault(candidate.name(), 0);
             if (self != null && self.protocols().stream().anyMatch(p -> p.name().equals(candidate.name()))) {
                 support--;
             }
@@ -353,22 +353,22 @@ public final class ClassicGroup implements Group {
      * follow. Among equals the one that the oldest member wants most. Null without members.
      */
     @Nullable
-    String elect() {
+    String selectProtocol() {
         Map<String, Integer> votes = new LinkedHashMap<>();
         for (ClassicMember member : members.values()) {
-            for (ClassicMember.Protocol own : member.protocols()) {
-                if (supporters.getOrDefault(own.name(), 0) == members.size()) {
-                    votes.merge(own.name(), 1, Integer::sum);
+            for (ClassicMember.Protocol protocolEntry : member.protocols()) {
+                if (protocolSupport.getOrDefault(protocolEntry.name(), 0) == members.size()) {
+                    votes.merge(protocolEntry.name(), 1, Integer::sum);
                     break;
                 }
             }
         }
         String elected = null;
-        int most = 0;
+        int maxVotes = 0;
         for (Map.Entry<String, Integer> vote : votes.entrySet()) {
-            if (vote.getValue() > most) {
+            if (vote.getValue() > maxVotes) {
                 elected = vote.getKey();
-                most = vote.getValue();
+                maxVotes = vote.getValue();
             }
         }
         return elected;
@@ -389,15 +389,15 @@ public final class ClassicGroup implements Group {
         return false;
     }
 
-    void become(ClassicState state, long wallMs) {
+    void transitionTo(ClassicGroupState state, long wallMs) {
         this.state = state;
         this.stateSinceMs = wallMs;
     }
 
     void nextGeneration(long wallMs) {
         generation++;
-        protocol = elect();
-        become(members.isEmpty() ? ClassicState.EMPTY : ClassicState.COMPLETING_REBALANCE, wallMs);
+        protocol = selectProtocol();
+        transitionTo(members.isEmpty() ? ClassicGroupState.EMPTY : ClassicGroupState.COMPLETING_REBALANCE, wallMs);
     }
 
     /** What the log says about it, its members are added after. */
@@ -405,7 +405,7 @@ public final class ClassicGroup implements Group {
             int generation,
             @Nullable String protocol,
             @Nullable String leaderId,
-            ClassicState state,
+            ClassicGroupState state,
             String protocolType) {
         this.generation = generation;
         this.protocol = protocol;
@@ -444,12 +444,12 @@ public final class ClassicGroup implements Group {
     }
 
     /** Members of this generation that have not asked for their assignment. */
-    Set<String> notSynced() {
-        return notSynced;
+    Set<String> pendingSync() {
+        return pendingSync;
     }
 
     /** A copy: what is done with one member may remove others. */
-    List<ClassicMember> membersNow() {
+    List<ClassicMember> membersSnapshot() {
         return new ArrayList<>(members.values());
     }
 

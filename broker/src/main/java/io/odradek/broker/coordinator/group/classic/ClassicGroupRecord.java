@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
-import io.odradek.broker.coordinator.runtime.Effects;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.GroupMetadataKey;
 import io.odradek.wire.coordinator.GroupMetadataValue;
@@ -17,7 +17,7 @@ final class ClassicGroupRecord {
     private ClassicGroupRecord() {}
 
     /** Writes what the group is now: a complete generation, or that nobody is left. */
-    static void write(ClassicGroup group, Effects out) {
+    static void write(ClassicGroup group, CoordinatorEffects out) {
         List<MemberMetadata> members = new ArrayList<>(group.size());
         for (ClassicMember member : group.members()) {
             members.add(MemberMetadata.builder()
@@ -53,24 +53,24 @@ final class ClassicGroupRecord {
                 value.generation(),
                 protocol,
                 value.leader(),
-                value.members().isEmpty() ? ClassicState.EMPTY : ClassicState.STABLE,
+                value.members().isEmpty() ? ClassicGroupState.EMPTY : ClassicGroupState.STABLE,
                 value.protocolType());
         return group;
     }
 
-    private static ClassicMember member(MemberMetadata logged, @Nullable String protocol) {
+    private static ClassicMember member(MemberMetadata stored, @Nullable String protocol) {
         // Version 0 did not tell the two timeouts apart.
-        int rebalanceTimeoutMs = logged.rebalanceTimeout() == -1 ? logged.sessionTimeout() : logged.rebalanceTimeout();
+        int rebalanceTimeoutMs = stored.rebalanceTimeout() == -1 ? stored.sessionTimeout() : stored.rebalanceTimeout();
         ClassicMember member = new ClassicMember(
-                logged.memberId(),
-                logged.groupInstanceId(),
-                logged.clientId(),
-                logged.clientHost(),
+                stored.memberId(),
+                stored.groupInstanceId(),
+                stored.clientId(),
+                stored.clientHost(),
                 rebalanceTimeoutMs,
-                logged.sessionTimeout(),
+                stored.sessionTimeout(),
                 List.of(new ClassicMember.Protocol(
-                        protocol == null ? "" : protocol, ClassicGroup.copy(logged.subscription()))));
-        member.assign(ClassicGroup.copy(logged.assignment()));
+                        protocol == null ? "" : protocol, ClassicGroup.copy(stored.subscription()))));
+        member.assign(ClassicGroup.copy(stored.assignment()));
         return member;
     }
 }

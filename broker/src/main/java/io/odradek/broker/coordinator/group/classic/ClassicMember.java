@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One member of a classic group. Its bookkeeping in the group is {@link ClassicGroup}'s. */
 public final class ClassicMember {
-    static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
+    static final ByteBuffer EMPTY_BYTES = ByteBuffer.allocate(0).asReadOnlyBuffer();
     private static final long PROTOCOL_BYTES = 192;
 
     /**
@@ -26,13 +26,13 @@ public final class ClassicMember {
     private int rebalanceTimeoutMs;
     private int sessionTimeoutMs;
     private List<Protocol> protocols;
-    private ByteBuffer assignment = NOTHING;
+    private ByteBuffer assignment = EMPTY_BYTES;
 
     @Nullable
-    Parked<JoinGroupResponse> join;
+    ParkedRequest<JoinGroupResponse> join;
 
     @Nullable
-    Parked<SyncGroupResponse> sync;
+    ParkedRequest<SyncGroupResponse> sync;
 
     /** Has not been in any generation: nobody has told it of its session yet. */
     boolean isNew;
@@ -109,12 +109,12 @@ public final class ClassicMember {
 
     /** The metadata it gave for the protocol; empty if it does not know it. */
     ByteBuffer metadataFor(@Nullable String protocol) {
-        for (Protocol own : protocols) {
-            if (own.name().equals(protocol)) {
-                return own.metadata();
+        for (Protocol candidate : protocols) {
+            if (candidate.name().equals(protocol)) {
+                return candidate.metadata();
             }
         }
-        return NOTHING;
+        return EMPTY_BYTES;
     }
 
     void assign(ByteBuffer assignment) {

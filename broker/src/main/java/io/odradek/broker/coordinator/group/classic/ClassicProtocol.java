@@ -3,12 +3,12 @@ package io.odradek.broker.coordinator.group.classic;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.Groups;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.GroupMetadataKey;
 import io.odradek.wire.coordinator.GroupMetadataValue;
@@ -32,20 +32,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClassicProtocol {
     private final GroupSettings.Classic settings;
-    private final Groups groups;
-    private final Rebalance rebalance;
-    private final Joins joins;
-    private final Syncs syncs;
-    private final Leaves leaves;
+    private final GroupTable groups;
+    private final ClassicRebalancer rebalancer;
+    private final ClassicJoinHandler joins;
+    private final ClassicSyncHandler syncs;
+    private final ClassicLeaveHandler leaves;
 
     public ClassicProtocol(
-            GroupSettings.Classic settings, Groups groups, Timers timers, RandomGenerator random, Runnable rebalances) {
+            GroupSettings.Classic settings, GroupTable groups, CoordinatorTimers timers, RandomGenerator random, Runnable rebalances) {
         this.settings = settings;
         this.groups = groups;
-        this.rebalance = new Rebalance(settings.initialRebalanceDelayMs(), timers, rebalances);
-        this.joins = new Joins(settings, random, rebalance);
-        this.syncs = new Syncs(rebalance);
-        this.leaves = new Leaves(rebalance);
+        this.rebalancer = new ClassicRebalancer(settings.initialRebalanceDelayMs(), timers, rebalances);
+        this.joins = new ClassicJoinHandler(settings, random, rebalancer);
+        this.syncs = new ClassicSyncHandler(rebalancer);
+        this.leaves = new ClassicLeaveHandler(rebalancer);
     }
 
     /** A group's record, read from the log. */
@@ -58,22 +58,22 @@ public final class ClassicProtocol {
     }
 
     /** The members of all groups go on as if nothing had been. */
-    public void loaded(Now now, Effects out) {
+    public void loaded(StepTime now, CoordinatorEffects out) {
         for (Group group : new ArrayList<>(groups.all())) {
             if (group instanceof ClassicGroup classic) {
-                begin(classic, now, out);
+                resume(classic, now, out);
             }
         }
     }
 
-    private void begin(ClassicGroup group, Now now, Effects out) {
+    private void resume(ClassicGroup group, StepTime now, CoordinatorEffects out) {
         for (ClassicMember member : group.members()) {
-            rebalance.sessions().putOff(group, member, now);
+            rebalancer.sessions().renew(group, member, now);
         }
         // A conversion leaves its members without a leader: what others had is still to be assigned.
         boolean unassigned = group.size() > 0 && group.leaderId() == null;
         if (group.size() > settings.maxSize() || unassigned) {
-            rebalance.demand(group, now, out);
+            rebalancer.requestRebalance(group, now, out);
         }
     }
 
@@ -83,10 +83,10 @@ public final class ClassicProtocol {
      * @return the group, in the table, its members' sessions begun; without a leader they are to join
      *     again
      */
-    public ClassicGroup adopt(GroupMetadataKey key, GroupMetadataValue value, Now now, Effects out) {
+    public ClassicGroup adopt(GroupMetadataKey key, GroupMetadataValue value, StepTime now, CoordinatorEffects out) {
         ClassicGroup group = ClassicGroupRecord.read(key, value);
         groups.put(group);
-        begin(group, now, out);
+        resume(group, now, out);
         return group;
     }
 
@@ -94,8 +94,8 @@ public final class ClassicProtocol {
      * The group is removed, or another protocol's from now on: its deadlines end, whose requests
      * wait are told to join again.
      */
-    public void forget(ClassicGroup group, Effects out) {
-        rebalance.forget(group, ErrorCode.UNKNOWN_MEMBER_ID, out);
+    public void discard(ClassicGroup group, CoordinatorEffects out) {
+        rebalancer.discard(group, ErrorCode.UNKNOWN_MEMBER_ID, out);
     }
 
     /** A join that waits for its group, and the member it made. */
@@ -107,15 +107,15 @@ public final class ClassicProtocol {
      *
      * @return the joins that wait, for the other protocol to answer
      */
-    public List<WaitingJoin> release(ClassicGroup group, Effects out) {
+    public List<WaitingJoin> release(ClassicGroup group, CoordinatorEffects out) {
         List<WaitingJoin> waiting = new ArrayList<>();
         for (ClassicMember member : group.members()) {
-            Parked<JoinGroupResponse> join = group.park(member, null);
+            ParkedRequest<JoinGroupResponse> join = group.park(member, null);
             if (join != null) {
                 waiting.add(new WaitingJoin(member.id(), join.to(), join.version()));
             }
         }
-        rebalance.forget(group, ErrorCode.REBALANCE_IN_PROGRESS, out);
+        rebalancer.discard(group, ErrorCode.REBALANCE_IN_PROGRESS, out);
         return waiting;
     }
 
@@ -127,7 +127,7 @@ public final class ClassicProtocol {
     }
 
     /** A group of offsets only, put into the table. */
-    public ClassicGroup create(String groupId, Now now) {
+    public ClassicGroup create(String groupId, StepTime now) {
         ClassicGroup group = new ClassicGroup(groupId, now.wallMs());
         groups.put(group);
         return group;
@@ -141,8 +141,8 @@ public final class ClassicProtocol {
             RequestOrigin from,
             JoinGroupRequest request,
             ReplyTo<JoinGroupResponse> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         joins.checkSession(request);
         if (group == null && !request.memberId().isEmpty()) {
             throw unknownGroup(request.groupId());
@@ -159,16 +159,16 @@ public final class ClassicProtocol {
             RequestOrigin from,
             SyncGroupRequest request,
             ReplyTo<SyncGroupResponse> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         syncs.sync(group, request, from.apiVersion(), to, now, out);
     }
 
     public void heartbeat(
-            ClassicGroup group, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, Now now, Effects out) {
+            ClassicGroup group, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out) {
         ClassicMember member = group.member(request.memberId(), request.groupInstanceId());
         group.checkGeneration(request.generationId());
-        rebalance.sessions().putOff(group, member, now);
+        rebalancer.sessions().renew(group, member, now);
         ErrorCode error = switch (group.state()) {
             case PREPARING_REBALANCE -> ErrorCode.REBALANCE_IN_PROGRESS;
             case EMPTY, COMPLETING_REBALANCE, STABLE -> ErrorCode.NONE;
@@ -181,29 +181,29 @@ public final class ClassicProtocol {
             RequestOrigin from,
             LeaveGroupRequest request,
             ReplyTo<LeaveGroupResponse> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         leaves.leave(group, from, request, to, now, out);
     }
 
     /** A member was heard of by another request than its own protocol's. */
-    public void heardOf(ClassicGroup group, String memberId, Now now) {
+    public void renewSession(ClassicGroup group, String memberId, StepTime now) {
         ClassicMember member = group.find(memberId);
         if (member != null && !member.isNew) {
-            rebalance.sessions().putOff(group, member, now);
+            rebalancer.sessions().renew(group, member, now);
         }
     }
 
     public DescribedGroup describe(ClassicGroup group) {
-        return Descriptions.describe(group);
+        return ClassicGroupDescriber.describe(group);
     }
 
-    public static JoinGroupResponse joinRefusal(RequestOrigin from, JoinGroupRequest request, ErrorCode why) {
-        return Answers.joinRefused(request.memberId(), why, from.apiVersion());
+    public static JoinGroupResponse joinErrorResponse(RequestOrigin from, JoinGroupRequest request, ErrorCode error) {
+        return ClassicResponses.joinError(request.memberId(), error, from.apiVersion());
     }
 
-    public static SyncGroupResponse syncRefusal(ErrorCode why) {
-        return Answers.syncRefused(why);
+    public static SyncGroupResponse syncErrorResponse(ErrorCode error) {
+        return ClassicResponses.syncError(error);
     }
 
     public static GroupException unknownGroup(String groupId) {

@@ -2,7 +2,7 @@ package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
-import io.odradek.broker.coordinator.group.shared.AssignmentPace;
+import io.odradek.broker.coordinator.group.shared.AssignmentThrottle;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupType;
 import io.odradek.controller.image.ClusterImage;
@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One group of the consumer protocol, as its records tell. Confined to its coordinator. The methods
- * that change it are for {@link GroupReplay} alone.
+ * that change it are for {@link ConsumerGroupReplay} alone.
  */
 public final class ConsumerGroup implements Group {
     /** The epoch of the empty assignment that a new group has. Its first member therefore gets epoch 2. */
     private static final int FIRST_EPOCH = 1;
 
     private final String groupId;
-    private final TreeMap<String, Member> members = new TreeMap<>();
+    private final TreeMap<String, ConsumerGroupMember> members = new TreeMap<>();
     private final Map<String, String> memberOfInstance = new HashMap<>();
-    private final Owners owners = new Owners();
-    private final Subscriptions subscriptions;
+    private final PartitionOwners owners = new PartitionOwners();
+    private final ConsumerSubscriptions subscriptions;
     private int epoch = FIRST_EPOCH;
     private long metadataHash;
     private int assignmentEpoch = FIRST_EPOCH;
@@ -44,9 +44,9 @@ public final class ConsumerGroup implements Group {
     private long metadataCheckedAtMs;
     private long loadedAtMs;
 
-    ConsumerGroup(String groupId, TopicIndex index, Regexes regexes) {
+    ConsumerGroup(String groupId, TopicSubscriberIndex index, RegexResolver regexes) {
         this.groupId = groupId;
-        this.subscriptions = new Subscriptions(this, index, regexes);
+        this.subscriptions = new ConsumerSubscriptions(this, index, regexes);
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class ConsumerGroup implements Group {
         if (epoch > assignmentEpoch) {
             return "Assigning";
         }
-        for (Member member : members.values()) {
+        for (ConsumerGroupMember member : members.values()) {
             if (!member.current().isReconciledTo(assignmentEpoch)) {
                 return "Reconciling";
             }
@@ -96,17 +96,17 @@ public final class ConsumerGroup implements Group {
 
     @Override
     public void checkOffsetCommit(OffsetCommitRequest request, short apiVersion) {
-        OffsetRules.checkCommit(this, request, apiVersion);
+        ConsumerOffsetValidator.checkCommit(this, request, apiVersion);
     }
 
     @Override
     public void checkOffsetFetch(@Nullable String memberId, int memberEpoch) {
-        OffsetRules.checkFetch(this, memberId, memberEpoch);
+        ConsumerOffsetValidator.checkFetch(this, memberId, memberEpoch);
     }
 
     @Override
     public List<CoordinatorRecord> tombstones() {
-        return Records.tombstones(this);
+        return ConsumerGroupRecords.tombstones(this);
     }
 
     int epoch() {
@@ -120,7 +120,7 @@ public final class ConsumerGroup implements Group {
     boolean mayBeAssigned(AssignmentInterval interval, ClusterImage image, long wallMs) {
         return assignmentEpoch < epoch()
                 && interval.hasElapsed(image, groupId(), assignmentTimestampMs, wallMs)
-                && AssignmentPace.allows(size(), assignmentTimestampMs, wallMs);
+                && AssignmentThrottle.allows(size(), assignmentTimestampMs, wallMs);
     }
 
     int assignmentEpoch() {
@@ -128,7 +128,7 @@ public final class ConsumerGroup implements Group {
     }
 
     /** In the order of their ids. */
-    Collection<Member> members() {
+    Collection<ConsumerGroupMember> members() {
         return Collections.unmodifiableCollection(members.values());
     }
 
@@ -148,21 +148,21 @@ public final class ConsumerGroup implements Group {
     }
 
     @Nullable
-    Member find(String memberId) {
+    ConsumerGroupMember find(String memberId) {
         return members.get(memberId);
     }
 
     @Nullable
-    Member findInstance(String instanceId) {
+    ConsumerGroupMember findInstance(String instanceId) {
         String memberId = memberOfInstance.get(instanceId);
         return memberId == null ? null : members.get(memberId);
     }
 
-    Owners owners() {
+    PartitionOwners owners() {
         return owners;
     }
 
-    Subscriptions subscriptions() {
+    ConsumerSubscriptions subscriptions() {
         return subscriptions;
     }
 
@@ -208,9 +208,9 @@ public final class ConsumerGroup implements Group {
     }
 
     void onMember(String memberId, ConsumerGroupMemberMetadataValue value) {
-        Member member = memberToBe(memberId);
-        forget(member);
-        member.describeAs(value);
+        ConsumerGroupMember member = getOrCreateMember(memberId);
+        unindex(member);
+        member.setMetadata(value);
         subscriptions.add(member.topics(), member.regex());
         classicMembers += member.isClassic() ? 1 : 0;
         @Nullable String instanceId = member.instanceId();
@@ -219,16 +219,16 @@ public final class ConsumerGroup implements Group {
         }
     }
 
-    void onMemberGone(String memberId) {
-        Member member = members.remove(memberId);
+    void onMemberRemoved(String memberId) {
+        ConsumerGroupMember member = members.remove(memberId);
         if (member != null) {
             owners.release(memberId, member.current().assigned());
             owners.release(memberId, member.current().revoking());
-            forget(member);
+            unindex(member);
         }
     }
 
-    private void forget(Member member) {
+    private void unindex(ConsumerGroupMember member) {
         subscriptions.remove(member.topics(), member.regex());
         classicMembers -= member.isClassic() ? 1 : 0;
         @Nullable String instanceId = member.instanceId();
@@ -237,24 +237,24 @@ public final class ConsumerGroup implements Group {
         }
     }
 
-    void onCurrent(String memberId, Current fresh) {
-        Member member = memberToBe(memberId);
+    void onCurrent(String memberId, ConsumerCurrentAssignment assignment) {
+        ConsumerGroupMember member = getOrCreateMember(memberId);
         owners.release(memberId, member.current().assigned());
         owners.release(memberId, member.current().revoking());
-        member.moveTo(fresh);
-        owners.take(memberId, fresh.assigned());
-        owners.take(memberId, fresh.revoking());
+        member.setCurrent(assignment);
+        owners.take(memberId, assignment.assigned());
+        owners.take(memberId, assignment.revoking());
     }
 
     void onTarget(String memberId, PartitionSet target) {
-        memberToBe(memberId).aimAt(target);
+        getOrCreateMember(memberId).setTarget(target);
     }
 
     /**
      * In a compacted log what a member has may stand before who it is, if it has described itself
      * anew since.
      */
-    private Member memberToBe(String memberId) {
-        return members.computeIfAbsent(memberId, id -> new Member(id, MemberDescription.NONE));
+    private ConsumerGroupMember getOrCreateMember(String memberId) {
+        return members.computeIfAbsent(memberId, id -> new ConsumerGroupMember(id, ConsumerMemberMetadata.NONE));
     }
 }

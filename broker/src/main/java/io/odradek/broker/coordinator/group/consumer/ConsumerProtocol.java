@@ -4,12 +4,12 @@ import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.Groups;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -36,47 +36,47 @@ import org.jspecify.annotations.Nullable;
  * request comes here if its group is one of this protocol and has members.
  */
 public final class ConsumerProtocol {
-    private final Groups groups;
-    private final TopicIndex index = new TopicIndex();
-    private final Regexes regexes;
-    private final GroupReplay replay;
-    private final MemberTimers timers;
-    private final Targets targets;
-    private final Departures departures;
-    private final Heartbeats heartbeats;
-    private final ClassicJoins classicJoins;
-    private final ClassicMembers classicMembers;
+    private final GroupTable groups;
+    private final TopicSubscriberIndex index = new TopicSubscriberIndex();
+    private final RegexResolver regexes;
+    private final ConsumerGroupReplay replay;
+    private final ConsumerMemberTimers timers;
+    private final ConsumerTargetAssigner targetAssigner;
+    private final ConsumerLeaveHandler leaveHandler;
+    private final ConsumerHeartbeatProcessor heartbeats;
+    private final ClassicMemberJoinHandler classicJoins;
+    private final ClassicMemberHandler classicMembers;
     private ClusterImage image = ClusterImage.EMPTY;
 
     /**
      * @param classic where groups come from and go to when they change their protocol
      */
     public ConsumerProtocol(
-            GroupSettings settings, Groups groups, Timers timers, RandomGenerator random, ClassicProtocol classic) {
-        GroupSettings.Consumer own = settings.consumer();
+            GroupSettings settings, GroupTable groups, CoordinatorTimers timers, RandomGenerator random, ClassicProtocol classic) {
+        GroupSettings.Consumer consumerSettings = settings.consumer();
         this.groups = groups;
-        this.regexes = new Regexes(own.regexRefreshIntervalMs());
-        this.replay = new GroupReplay(groups, index, regexes);
-        this.timers = new MemberTimers(timers, group -> own.sessionTimeout().of(image, group), this::expire);
-        this.targets = new Targets(own.assignors());
-        MemberIds ids = new MemberIds(random);
-        Rebalancer rebalancer = new Rebalancer(targets, regexes, this.timers, own.assignmentInterval());
-        Downgrade downgrade = new Downgrade(settings, classic, this.timers);
-        this.departures = new Departures(groups, rebalancer, this.timers, downgrade);
-        Joins joins = new Joins(this.timers, own.maxSize());
-        this.classicJoins = new ClassicJoins(ids, joins, rebalancer, this.timers, downgrade, classic);
-        this.classicMembers = new ClassicMembers(rebalancer, departures, this.timers);
-        Upgrade upgrade = new Upgrade(own.migration());
-        GroupCreation creation = new GroupCreation(groups, index, regexes, joins, upgrade, classic, this.timers);
-        FirstHeartbeats firsts =
-                new FirstHeartbeats(groups, ids, creation, joins, classicJoins, rebalancer, this.timers);
+        this.regexes = new RegexResolver(consumerSettings.regexRefreshIntervalMs());
+        this.replay = new ConsumerGroupReplay(groups, index, regexes);
+        this.timers = new ConsumerMemberTimers(timers, group -> consumerSettings.sessionTimeout().of(image, group), this::expire);
+        this.targetAssigner = new ConsumerTargetAssigner(consumerSettings.assignors());
+        MemberIdGenerator ids = new MemberIdGenerator(random);
+        ConsumerRebalancer rebalancer = new ConsumerRebalancer(targetAssigner, regexes, this.timers, consumerSettings.assignmentInterval());
+        ConsumerGroupDowngrade downgrade = new ConsumerGroupDowngrade(settings, classic, this.timers);
+        this.leaveHandler = new ConsumerLeaveHandler(groups, rebalancer, this.timers, downgrade);
+        ConsumerMemberAdmission admission = new ConsumerMemberAdmission(this.timers, consumerSettings.maxSize());
+        this.classicJoins = new ClassicMemberJoinHandler(ids, admission, rebalancer, this.timers, downgrade, classic);
+        this.classicMembers = new ClassicMemberHandler(rebalancer, leaveHandler, this.timers);
+        ConsumerGroupUpgrade upgrade = new ConsumerGroupUpgrade(consumerSettings.migration());
+        ConsumerGroupFactory creation = new ConsumerGroupFactory(groups, index, regexes, admission, upgrade, classic, this.timers);
+        ConsumerJoinHandler joinHandler =
+                new ConsumerJoinHandler(groups, ids, creation, admission, classicJoins, rebalancer, this.timers);
         this.heartbeats =
-                new Heartbeats(groups, targets, firsts, departures, rebalancer, this.timers, own.heartbeatInterval());
+                new ConsumerHeartbeatProcessor(groups, targetAssigner, joinHandler, leaveHandler, rebalancer, this.timers, consumerSettings.heartbeatInterval());
     }
 
     /** Whether records of the key are for {@link #replay}. */
-    public static boolean knows(CoordinatorKey key) {
-        return GroupReplay.knows(key);
+    public static boolean handles(CoordinatorKey key) {
+        return ConsumerGroupReplay.handles(key);
     }
 
     /** A record of types 3 to 8 or 16. */
@@ -85,14 +85,14 @@ public final class ConsumerProtocol {
     }
 
     /** All members' sessions begin anew, so that nobody is fenced for what a failover took. */
-    public void loaded(ClusterImage now, Now at) {
+    public void loaded(ClusterImage now, StepTime at) {
         image = now;
         for (Group group : groups.all()) {
             if (group instanceof ConsumerGroup consumers) {
                 consumers.loadedAt(at.wallMs());
-                for (Member member : consumers.members()) {
-                    timers.heard(consumers, member, at);
-                    timers.stepped(consumers, member, at);
+                for (ConsumerGroupMember member : consumers.members()) {
+                    timers.renewSession(consumers, member, at);
+                    timers.updateRevocationTimer(consumers, member, at);
                 }
             }
         }
@@ -122,9 +122,9 @@ public final class ConsumerProtocol {
             RequestOrigin from,
             ConsumerGroupHeartbeatRequest request,
             ReplyTo<ConsumerGroupHeartbeatResponse> to,
-            Now now,
-            Effects out) {
-        ConsumerGroupHeartbeatResponse answer;
+            StepTime now,
+            CoordinatorEffects out) {
+        ConsumerGroupHeartbeatResponse response;
         try {
             if (request.memberEpoch() == 0) {
                 groups.checkJoin(
@@ -132,12 +132,12 @@ public final class ConsumerProtocol {
             } else if (request.memberEpoch() > 0 && request.subscribedTopicNames() != null) {
                 groups.memory().checkUpdate(request.groupId(), request.size(from.apiVersion()));
             }
-            answer = heartbeats.heartbeat(from, request, image, now, out);
-        } catch (GroupException refused) {
-            answer = new ConsumerGroupHeartbeatResponse(
-                    0, refused.error().code(), refused.getMessage(), null, 0, 0, null);
+            response = heartbeats.heartbeat(from, request, image, now, out);
+        } catch (GroupException e) {
+            response = new ConsumerGroupHeartbeatResponse(
+                    0, e.error().code(), e.getMessage(), null, 0, 0, null);
         }
-        out.reply(to, answer);
+        out.reply(to, response);
     }
 
     /**
@@ -150,8 +150,8 @@ public final class ConsumerProtocol {
             RequestOrigin from,
             JoinGroupRequest request,
             ReplyTo<JoinGroupResponse> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         classicJoins.join(group, from, request, to, image, now, out);
     }
 
@@ -159,7 +159,7 @@ public final class ConsumerProtocol {
      * @throws GroupException if it is refused; it has not been answered then
      */
     public void syncGroup(
-            ConsumerGroup group, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, Now now, Effects out) {
+            ConsumerGroup group, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, StepTime now, CoordinatorEffects out) {
         out.reply(to, classicMembers.sync(group, request, image, now));
     }
 
@@ -167,7 +167,7 @@ public final class ConsumerProtocol {
      * @throws GroupException if it is refused; it has not been answered then
      */
     public void heartbeat(
-            ConsumerGroup group, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, Now now, Effects out) {
+            ConsumerGroup group, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out) {
         ErrorCode error = classicMembers.heartbeat(group, request, image, now, out);
         out.reply(to, HeartbeatResponse.builder().errorCode(error.code()).build());
     }
@@ -177,25 +177,25 @@ public final class ConsumerProtocol {
             RequestOrigin from,
             LeaveGroupRequest request,
             ReplyTo<LeaveGroupResponse> to,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         out.reply(to, classicMembers.leave(group, from, request, image, now, out));
     }
 
-    /** The answer is to be sent through {@link Effects#reply}, like any other. */
+    /** The answer is to be sent through {@link CoordinatorEffects#reply}, like any other. */
     public ConsumerGroupDescribeResponse.DescribedGroup describe(String groupId, short apiVersion) {
         @Nullable Group found = groups.find(groupId);
         if (found instanceof ConsumerGroup group) {
-            return Description.of(group, targets.preferred(group).name(), apiVersion, image);
+            return ConsumerGroupDescriber.of(group, targetAssigner.preferred(group).name(), apiVersion, image);
         }
-        return Description.notFound(
+        return ConsumerGroupDescriber.notFound(
                 groupId,
                 found == null
                         ? "group " + groupId + " does not exist"
                         : "group " + groupId + " is not one of the consumer protocol");
     }
 
-    private void expire(String groupId, String memberId, Now now, Effects out) {
-        departures.expire(groupId, memberId, image, now, out);
+    private void expire(String groupId, String memberId, StepTime now, CoordinatorEffects out) {
+        leaveHandler.expire(groupId, memberId, image, now, out);
     }
 }

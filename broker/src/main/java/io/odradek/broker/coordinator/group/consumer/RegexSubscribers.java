@@ -24,7 +24,7 @@ final class RegexSubscribers {
 
     /** Takes the rights of a heartbeat, and has the group resolve its expressions again if they may have changed. */
     @SuppressWarnings("ReferenceEquality") // See TopicVisibility.version.
-    void heard(Member member, TopicVisibility visibility) {
+    void onHeartbeat(ConsumerGroupMember member, TopicVisibility visibility) {
         String regex = member.regex();
         if (regex.isEmpty()) {
             return;
@@ -72,7 +72,7 @@ final class RegexSubscribers {
     }
 
     private boolean stillUses(Subscriber subscriber, String regex) {
-        @Nullable Member member = group.find(subscriber.memberId);
+        @Nullable ConsumerGroupMember member = group.find(subscriber.memberId);
         return member != null && member.regex().equals(regex);
     }
 }

@@ -31,7 +31,7 @@ public record CommittedOffset(
     }
 
     /** Whether it was committed for a topic that has had the same name since or before. */
-    boolean isOfAnother(UUID topicId) {
+    boolean isForOtherTopicId(UUID topicId) {
         return !this.topicId.equals(Limits.ZERO_UUID)
                 && !topicId.equals(Limits.ZERO_UUID)
                 && !this.topicId.equals(topicId);

@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.offsets;
 
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.message.OffsetCommitRequest;
@@ -28,13 +28,13 @@ public final class OffsetCommits {
         this.metadataMax = settings.metadataMaxBytes();
     }
 
-    public OffsetCommitResponse commit(OffsetCommitRequest request, Now now, Effects out) {
+    public OffsetCommitResponse commit(OffsetCommitRequest request, StepTime now, CoordinatorEffects out) {
         // Versions 2 to 4 may say for how long; since KIP-211 no client does.
         long expireTimestampMs = request.retentionTimeMs() < 0 ? -1 : now.wallMs() + request.retentionTimeMs();
         List<OffsetCommitResponseTopic> topics =
                 new ArrayList<>(request.topics().size());
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            topics.add(answer(
+            topics.add(topicResponse(
                     topic,
                     partition -> commit(request.groupId(), topic, partition, expireTimestampMs, now, out)
                             .code()));
@@ -66,8 +66,8 @@ public final class OffsetCommits {
             OffsetCommitRequestTopic topic,
             OffsetCommitRequestPartition partition,
             long expireTimestampMs,
-            Now now,
-            Effects out) {
+            StepTime now,
+            CoordinatorEffects out) {
         String metadata = partition.committedMetadata();
         if (metadata != null && metadata.length() > metadataMax) {
             return ErrorCode.OFFSET_METADATA_TOO_LARGE;
@@ -87,21 +87,21 @@ public final class OffsetCommits {
     }
 
     /** The same answer for every partition of the request. */
-    public static OffsetCommitResponse refusal(OffsetCommitRequest request, ErrorCode why) {
+    public static OffsetCommitResponse errorResponse(OffsetCommitRequest request, ErrorCode error) {
         return OffsetCommitResponse.builder()
                 .topics(request.topics().stream()
-                        .map(topic -> answer(topic, _ -> why.code()))
+                        .map(topic -> topicResponse(topic, _ -> error.code()))
                         .toList())
                 .build();
     }
 
-    private static OffsetCommitResponseTopic answer(
-            OffsetCommitRequestTopic topic, ToIntFunction<OffsetCommitRequestPartition> error) {
+    private static OffsetCommitResponseTopic topicResponse(
+            OffsetCommitRequestTopic topic, ToIntFunction<OffsetCommitRequestPartition> errorOf) {
         List<OffsetCommitResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
         for (OffsetCommitRequestPartition partition : topic.partitions()) {
             partitions.add(
-                    new OffsetCommitResponsePartition(partition.partitionIndex(), (short) error.applyAsInt(partition)));
+                    new OffsetCommitResponsePartition(partition.partitionIndex(), (short) errorOf.applyAsInt(partition)));
         }
         return OffsetCommitResponseTopic.builder()
                 .name(topic.name())

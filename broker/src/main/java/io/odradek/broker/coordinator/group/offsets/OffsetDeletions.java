@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.group.offsets;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.GroupType;
-import io.odradek.broker.coordinator.runtime.Effects;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.OffsetDeleteRequest;
 import io.odradek.wire.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
@@ -25,7 +25,7 @@ public final class OffsetDeletions {
     /**
      * @throws GroupException if what the members read cannot be told
      */
-    public OffsetDeleteResponse delete(Group group, OffsetDeleteRequest request, Effects out) {
+    public OffsetDeleteResponse delete(Group group, OffsetDeleteRequest request, CoordinatorEffects out) {
         if (group.type() == GroupType.SHARE) {
             throw new GroupException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is a share group.");
         }
@@ -43,9 +43,9 @@ public final class OffsetDeletions {
             List<OffsetDeleteResponsePartition> partitions = new ArrayList<>();
             for (OffsetDeleteRequestPartition partition : topic.partitions()) {
                 int index = partition.partitionIndex();
-                boolean there = table.find(group.groupId(), topic.name(), index) != null
+                boolean exists = table.find(group.groupId(), topic.name(), index) != null
                         || table.isPending(group.groupId(), topic.name(), index);
-                if (error == ErrorCode.NONE && there) {
+                if (error == ErrorCode.NONE && exists) {
                     out.append(OffsetTable.tombstone(group.groupId(), topic.name(), index));
                 }
                 partitions.add(new OffsetDeleteResponsePartition(index, error.code()));

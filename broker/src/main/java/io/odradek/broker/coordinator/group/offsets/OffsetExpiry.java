@@ -2,10 +2,10 @@ package io.odradek.broker.coordinator.group.offsets;
 
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.Groups;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
-import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,12 +20,12 @@ import java.util.Map;
  * <p>Goes over all groups at each interval, in turns of bounded work.
  */
 public final class OffsetExpiry {
-    private static final int OFFSETS_PER_TURN = 10_000;
-    private static final int TOMBSTONES_PER_TURN = 1_000;
+    private static final int OFFSETS_PER_SLICE = 10_000;
+    private static final int TOMBSTONES_PER_SLICE = 1_000;
 
     /** Takes a group out of the table and its records out of the log. */
     public interface Removal {
-        void remove(Group group, Effects out);
+        void remove(Group group, CoordinatorEffects out);
     }
 
     private enum Key {
@@ -33,14 +33,14 @@ public final class OffsetExpiry {
     }
 
     private final GroupSettings.Offsets settings;
-    private final Groups groups;
+    private final GroupTable groups;
     private final OffsetTable table;
-    private final Timers timers;
+    private final CoordinatorTimers timers;
     private final Removal removal;
-    private final Deque<String> unseen = new ArrayDeque<>();
+    private final Deque<String> unchecked = new ArrayDeque<>();
 
     public OffsetExpiry(
-            GroupSettings.Offsets settings, Groups groups, OffsetTable table, Timers timers, Removal removal) {
+            GroupSettings.Offsets settings, GroupTable groups, OffsetTable table, CoordinatorTimers timers, Removal removal) {
         this.settings = settings;
         this.groups = groups;
         this.table = table;
@@ -48,40 +48,40 @@ public final class OffsetExpiry {
         this.removal = removal;
     }
 
-    public void start(Now now) {
+    public void start(StepTime now) {
         schedule(now.monotonicMs() + settings.checkIntervalMs());
     }
 
     private void schedule(long atMs) {
-        timers.set(Key.TURN, atMs, this::turn);
+        timers.set(Key.TURN, atMs, this::runSlice);
     }
 
-    private void turn(Now now, Effects out) {
-        if (unseen.isEmpty()) {
-            groups.all().forEach(group -> unseen.add(group.groupId()));
+    private void runSlice(StepTime now, CoordinatorEffects out) {
+        if (unchecked.isEmpty()) {
+            groups.all().forEach(group -> unchecked.add(group.groupId()));
         }
-        int looks = 0;
+        int checked = 0;
         int tombstones = 0;
-        while (!unseen.isEmpty()) {
-            if (looks >= OFFSETS_PER_TURN || tombstones >= TOMBSTONES_PER_TURN) {
+        while (!unchecked.isEmpty()) {
+            if (checked >= OFFSETS_PER_SLICE || tombstones >= TOMBSTONES_PER_SLICE) {
                 schedule(now.monotonicMs() + 1);
                 return;
             }
-            Group group = groups.find(unseen.remove());
+            Group group = groups.find(unchecked.remove());
             if (group == null) {
                 continue;
             }
-            int room = TOMBSTONES_PER_TURN - tombstones;
-            looks++;
+            int tombstoneBudget = TOMBSTONES_PER_SLICE - tombstones;
+            checked++;
             List<OffsetRef> expired = new ArrayList<>();
             for (Map.Entry<String, Map<Integer, CommittedOffset>> topic :
                     table.of(group.groupId()).entrySet()) {
-                looks += topic.getValue().size();
+                checked += topic.getValue().size();
                 collectExpired(group, topic.getKey(), topic.getValue(), now, expired);
             }
-            if (expired.size() > room) {
-                unseen.addFirst(group.groupId());
-                expired = expired.subList(0, room);
+            if (expired.size() > tombstoneBudget) {
+                unchecked.addFirst(group.groupId());
+                expired = expired.subList(0, tombstoneBudget);
             }
             tombstones += expired.size();
             for (OffsetRef ref : expired) {
@@ -98,7 +98,7 @@ public final class OffsetExpiry {
     private record OffsetRef(String topic, int partition) {}
 
     private void collectExpired(
-            Group group, String topic, Map<Integer, CommittedOffset> partitions, Now now, List<OffsetRef> expired) {
+            Group group, String topic, Map<Integer, CommittedOffset> partitions, StepTime now, List<OffsetRef> expired) {
         if (!group.isEmpty() && group.isSubscribedTo(topic)) {
             return;
         }

@@ -28,16 +28,16 @@ public final class OffsetFetches {
      */
     public OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup request, boolean stable) {
         List<OffsetFetchRequestTopics> topics = request.topics();
-        List<OffsetFetchResponseTopics> answer =
-                topics == null ? everything(request.groupId()) : named(request.groupId(), topics);
+        List<OffsetFetchResponseTopics> response =
+                topics == null ? allOffsets(request.groupId()) : named(request.groupId(), topics);
         return OffsetFetchResponseGroup.builder()
                 .groupId(request.groupId())
                 .topics(
                         stable
-                                ? answer.stream()
+                                ? response.stream()
                                         .map(t -> stable(request.groupId(), t))
                                         .toList()
-                                : answer)
+                                : response)
                 .build();
     }
 
@@ -53,39 +53,39 @@ public final class OffsetFetches {
                         .toList());
     }
 
-    private List<OffsetFetchResponseTopics> everything(String groupId) {
-        List<OffsetFetchResponseTopics> answer = new ArrayList<>();
+    private List<OffsetFetchResponseTopics> allOffsets(String groupId) {
+        List<OffsetFetchResponseTopics> response = new ArrayList<>();
         for (Map.Entry<String, Map<Integer, CommittedOffset>> topic :
                 table.of(groupId).entrySet()) {
             List<OffsetFetchResponsePartitions> partitions = new ArrayList<>();
             UUID topicId = Limits.ZERO_UUID;
             for (Map.Entry<Integer, CommittedOffset> partition :
                     topic.getValue().entrySet()) {
-                partitions.add(answer(partition.getKey(), partition.getValue()));
+                partitions.add(partitionResponse(partition.getKey(), partition.getValue()));
                 if (topicId.equals(Limits.ZERO_UUID)) {
                     topicId = partition.getValue().topicId();
                 }
             }
-            answer.add(new OffsetFetchResponseTopics(topic.getKey(), topicId, List.copyOf(partitions)));
+            response.add(new OffsetFetchResponseTopics(topic.getKey(), topicId, List.copyOf(partitions)));
         }
-        return List.copyOf(answer);
+        return List.copyOf(response);
     }
 
     private List<OffsetFetchResponseTopics> named(String groupId, List<OffsetFetchRequestTopics> topics) {
-        List<OffsetFetchResponseTopics> answer = new ArrayList<>(topics.size());
+        List<OffsetFetchResponseTopics> response = new ArrayList<>(topics.size());
         for (OffsetFetchRequestTopics topic : topics) {
             List<OffsetFetchResponsePartitions> partitions = new ArrayList<>();
             for (int partition : topic.partitionIndexes()) {
                 CommittedOffset offset = table.find(groupId, topic.name(), partition);
-                boolean outlived = offset != null && offset.isOfAnother(topic.topicId());
-                partitions.add(answer(partition, outlived ? null : offset));
+                boolean topicRecreated = offset != null && offset.isForOtherTopicId(topic.topicId());
+                partitions.add(partitionResponse(partition, topicRecreated ? null : offset));
             }
-            answer.add(new OffsetFetchResponseTopics(topic.name(), topic.topicId(), List.copyOf(partitions)));
+            response.add(new OffsetFetchResponseTopics(topic.name(), topic.topicId(), List.copyOf(partitions)));
         }
-        return List.copyOf(answer);
+        return List.copyOf(response);
     }
 
-    private static OffsetFetchResponsePartitions answer(int partition, @Nullable CommittedOffset offset) {
+    private static OffsetFetchResponsePartitions partitionResponse(int partition, @Nullable CommittedOffset offset) {
         return OffsetFetchResponsePartitions.builder()
                 .partitionIndex(partition)
                 .committedOffset(offset == null ? NONE : offset.offset())
@@ -94,10 +94,10 @@ public final class OffsetFetches {
                 .build();
     }
 
-    public static OffsetFetchResponseGroup refusal(String groupId, ErrorCode why) {
+    public static OffsetFetchResponseGroup errorResponse(String groupId, ErrorCode error) {
         return OffsetFetchResponseGroup.builder()
                 .groupId(groupId)
-                .errorCode(why.code())
+                .errorCode(error.code())
                 .build();
     }
 }

@@ -47,7 +47,7 @@ public final class OffsetTable {
     }
 
     /** Takes in a record that counts only if its producer's transaction is committed. */
-    public void hold(long producerId, CoordinatorRecord record) {
+    public void addPending(long producerId, CoordinatorRecord record) {
         @Nullable OffsetCommitKey key = keyOf(record);
         if (key != null) {
             pending.add(producerId, key, record);
@@ -55,7 +55,7 @@ public final class OffsetTable {
     }
 
     /** A producer's transaction has ended. */
-    public void ended(long producerId, boolean commit) {
+    public void completeTransaction(long producerId, boolean commit) {
         for (CoordinatorRecord record : pending.end(producerId, commit)) {
             @Nullable OffsetCommitKey key = keyOf(record);
             if (key != null) {

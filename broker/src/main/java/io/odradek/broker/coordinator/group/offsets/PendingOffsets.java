@@ -65,7 +65,7 @@ final class PendingOffsets {
         @Nullable Map<Long, CoordinatorRecord> held = byKey.get(key);
         if (held != null) {
             held.values().forEach(this::release);
-            held.keySet().forEach(producerId -> forget(producerId, key));
+            held.keySet().forEach(producerId -> unindex(producerId, key));
             drop(key);
         }
     }
@@ -100,7 +100,7 @@ final class PendingOffsets {
             if (holder == producerId) {
                 return record;
             }
-            forget(holder, key);
+            unindex(holder, key);
         }
     }
 
@@ -108,7 +108,7 @@ final class PendingOffsets {
         account.accept(-OffsetSizes.pending(record));
     }
 
-    private void forget(long producerId, OffsetCommitKey key) {
+    private void unindex(long producerId, OffsetCommitKey key) {
         @Nullable Set<OffsetCommitKey> keys = byProducer.get(producerId);
         if (keys != null && keys.remove(key) && keys.isEmpty()) {
             byProducer.remove(producerId);

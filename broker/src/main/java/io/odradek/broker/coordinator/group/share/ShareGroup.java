@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.share;
 
 import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
-import io.odradek.broker.coordinator.group.shared.AssignmentPace;
+import io.odradek.broker.coordinator.group.shared.AssignmentThrottle;
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
 import io.odradek.broker.coordinator.group.shared.GroupType;
@@ -44,7 +44,7 @@ public final class ShareGroup implements Group {
     private long metadataHash;
     private int assignmentEpoch;
     private long assignedMs;
-    private long lookedAt = Long.MIN_VALUE;
+    private long checkedImageOffset = Long.MIN_VALUE;
 
     ShareGroup(String groupId) {
         this.groupId = groupId;
@@ -52,7 +52,7 @@ public final class ShareGroup implements Group {
 
     /** A record about the group as a whole, or about {@code memberId}. */
     void replay(String memberId, CoordinatorValue value) {
-        ShareMember was = members.getOrDefault(memberId, ShareMember.NEW);
+        ShareMember previous = members.getOrDefault(memberId, ShareMember.NEW);
         switch (value) {
             case ShareGroupMetadataValue(int newEpoch, long hash) -> {
                 epoch = newEpoch;
@@ -70,14 +70,14 @@ public final class ShareGroup implements Group {
                 it.initializingTopics()
                         .forEach(topic -> (topics.containsKey(topic.topicId()) ? initializing : topics)
                                 .put(topic.topicId(), topic));
-                lookedAt = Long.MIN_VALUE;
+                checkedImageOffset = Long.MIN_VALUE;
             }
             case ShareGroupMemberMetadataValue it ->
-                members.put(memberId, new ShareMember(it, was.current(), was.target()));
+                members.put(memberId, new ShareMember(it, previous.current(), previous.target()));
             case ShareGroupCurrentMemberAssignmentValue it ->
-                members.put(memberId, new ShareMember(was.metadata(), it, was.target()));
+                members.put(memberId, new ShareMember(previous.metadata(), it, previous.target()));
             case ShareGroupTargetAssignmentMemberValue it ->
-                members.put(memberId, new ShareMember(was.metadata(), was.current(), it));
+                members.put(memberId, new ShareMember(previous.metadata(), previous.current(), it));
             default -> throw new IllegalArgumentException("not of a share group: " + value);
         }
     }
@@ -117,10 +117,10 @@ public final class ShareGroup implements Group {
     }
 
     /** Whether its topics may have changed since this was asked last. */
-    boolean needsLook(ClusterImage image) {
-        long before = lookedAt;
-        lookedAt = image.offset();
-        return before != lookedAt;
+    boolean needsMetadataCheck(ClusterImage image) {
+        long before = checkedImageOffset;
+        checkedImageOffset = image.offset();
+        return before != checkedImageOffset;
     }
 
     int epoch() {
@@ -133,7 +133,7 @@ public final class ShareGroup implements Group {
 
     boolean isAssignmentDue(AssignmentInterval interval, ClusterImage image, long wallMs) {
         return assignmentEpoch < epoch()
-                && AssignmentPace.allows(size(), assignedMs, wallMs)
+                && AssignmentThrottle.allows(size(), assignedMs, wallMs)
                 && interval.hasElapsed(image, groupId(), assignedMs, wallMs);
     }
 

@@ -2,13 +2,13 @@ package io.odradek.broker.coordinator.group.share;
 
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.Groups;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.group.shared.ShareGroupSettings;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
-import io.odradek.broker.coordinator.runtime.Timers;
-import io.odradek.broker.coordinator.share.ShareKey;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ErrorCode;
@@ -37,13 +37,13 @@ import org.jspecify.annotations.Nullable;
  * once replayed here.
  */
 public final class ShareProtocol {
-    private final Groups groups;
-    private final ShareHeartbeats heartbeats;
+    private final GroupTable groups;
+    private final ShareHeartbeatProcessor heartbeats;
     private ClusterImage image = ClusterImage.EMPTY;
 
-    public ShareProtocol(ShareGroupSettings settings, Groups groups, Timers timers) {
+    public ShareProtocol(ShareGroupSettings settings, GroupTable groups, CoordinatorTimers timers) {
         this.groups = groups;
-        this.heartbeats = new ShareHeartbeats(settings, groups, timers);
+        this.heartbeats = new ShareHeartbeatProcessor(settings, groups, timers);
     }
 
     /** Returns false, having done nothing, if the record is not of a share group. */
@@ -79,11 +79,11 @@ public final class ShareProtocol {
     }
 
     /** All members' sessions begin anew, so that nobody is put out for what a failover took. */
-    public void loaded(ClusterImage current, Now now) {
+    public void loaded(ClusterImage current, StepTime now) {
         image = current;
         for (Group group : groups.all()) {
             if (group instanceof ShareGroup shared) {
-                shared.members().keySet().forEach(id -> heartbeats.heard(shared, id, image, now));
+                shared.members().keySet().forEach(id -> heartbeats.renewSession(shared, id, image, now));
             }
         }
     }
@@ -93,29 +93,29 @@ public final class ShareProtocol {
     }
 
     public ShareGroupHeartbeatResponse heartbeat(
-            RequestOrigin from, ShareGroupHeartbeatRequest request, Now now, Effects out) {
+            RequestOrigin from, ShareGroupHeartbeatRequest request, StepTime now, CoordinatorEffects out) {
         try {
             return heartbeats.heartbeat(from, request, image, now, out);
-        } catch (GroupException refused) {
+        } catch (GroupException e) {
             return ShareGroupHeartbeatResponse.builder()
-                    .errorCode(refused.error().code())
-                    .errorMessage(refused.getMessage())
+                    .errorCode(e.error().code())
+                    .errorMessage(e.getMessage())
                     .build();
         }
     }
 
     /** The group's added partitions, if it is time to give them start offset 0 and then call {@link #initialized}. */
-    public List<ShareKey> claimInitialization(String groupId, Now now) {
+    public List<SharePartitionKey> claimInitialization(String groupId, StepTime now) {
         return groups.find(groupId) instanceof ShareGroup group
                         && !group.isEmpty()
                         && group.claimInitialization(now.monotonicMs())
-                ? ShareTopics.initializing(group)
+                ? ShareGroupTopics.initializing(group)
                 : List.of();
     }
 
     /** These partitions have a start offset, so the next heartbeat assigns them. */
-    public Topics initialized(String groupId, Set<ShareKey> keys, Effects out) {
-        return topics(() -> heartbeats.find(groupId), false, group -> ShareTopics.initialized(group, keys, image, out));
+    public GroupTopics initialized(String groupId, Set<SharePartitionKey> keys, CoordinatorEffects out) {
+        return groupTopics(() -> heartbeats.find(groupId), false, group -> ShareGroupTopics.initialized(group, keys, image, out));
     }
 
     public DescribedGroup describe(String groupId) {
@@ -131,58 +131,58 @@ public final class ShareProtocol {
                             .map(one -> describe(one.getKey(), one.getValue()))
                             .toList())
                     .build();
-        } catch (GroupException refused) {
+        } catch (GroupException e) {
             return described
-                    .errorCode(refused.error().code())
-                    .errorMessage(refused.getMessage())
+                    .errorCode(e.error().code())
+                    .errorMessage(e.getMessage())
                     .build();
         }
     }
 
     private ShareGroupDescribeResponse.Member describe(String id, ShareMember member) {
-        ShareGroupMemberMetadataValue is = member.metadata();
+        ShareGroupMemberMetadataValue metadata = member.metadata();
         var assignment = new ShareGroupDescribeResponse.Assignment(member.current().assignedPartitions().stream()
-                .flatMap(own -> image.topic(own.topicId()).stream()
+                .flatMap(assigned -> image.topic(assigned.topicId()).stream()
                         .map(topic -> new ShareGroupDescribeResponse.TopicPartitions(
-                                topic.id(), topic.name(), own.partitions())))
+                                topic.id(), topic.name(), assigned.partitions())))
                 .toList());
         return new ShareGroupDescribeResponse.Member(
-                id, is.rackId(), member.epoch(), is.clientId(), is.clientHost(), is.subscribedTopicNames(), assignment);
+                id, metadata.rackId(), member.epoch(), metadata.clientId(), metadata.clientHost(), metadata.subscribedTopicNames(), assignment);
     }
 
     /** The topics in which a group may have start offsets, or why these are not to be touched. */
-    public record Topics(ErrorCode error, @Nullable String message, List<TopicImage> topics) {
-        public static Topics refused(ErrorCode error) {
-            return new Topics(error, null, List.of());
+    public record GroupTopics(ErrorCode error, @Nullable String message, List<TopicImage> topics) {
+        public static GroupTopics failed(ErrorCode error) {
+            return new GroupTopics(error, null, List.of());
         }
     }
 
-    /** @param toChange whether the group must be empty */
-    public Topics topics(String groupId, boolean toChange) {
-        return topics(() -> heartbeats.find(groupId), toChange, _ -> {});
+    /** @param requireEmpty whether the group must be empty */
+    public GroupTopics groupTopics(String groupId, boolean requireEmpty) {
+        return groupTopics(() -> heartbeats.find(groupId), requireEmpty, _ -> {});
     }
 
     /** Start offsets are about to be set in these topics; the group is created for that. */
-    public Topics begin(String groupId, List<String> names, Effects out) {
-        return topics(
-                () -> heartbeats.findOrCreate(groupId, out), true, group -> ShareTopics.add(group, names, image, out));
+    public GroupTopics addTopics(String groupId, List<String> names, CoordinatorEffects out) {
+        return groupTopics(
+                () -> heartbeats.findOrCreate(groupId, out), true, group -> ShareGroupTopics.add(group, names, image, out));
     }
 
     /** The start offsets in these topics were deleted. */
-    public Topics forget(String groupId, Set<UUID> ids, Effects out) {
-        return topics(() -> heartbeats.find(groupId), true, group -> ShareTopics.remove(group, ids, image, out));
+    public GroupTopics removeTopics(String groupId, Set<UUID> ids, CoordinatorEffects out) {
+        return groupTopics(() -> heartbeats.find(groupId), true, group -> ShareGroupTopics.remove(group, ids, image, out));
     }
 
-    private Topics topics(Supplier<ShareGroup> which, boolean toChange, Consumer<ShareGroup> change) {
+    private GroupTopics groupTopics(Supplier<ShareGroup> which, boolean requireEmpty, Consumer<ShareGroup> change) {
         try {
             ShareGroup group = which.get();
-            if (toChange && !group.isEmpty()) {
-                return new Topics(ErrorCode.NON_EMPTY_GROUP, "The group is not empty.", List.of());
+            if (requireEmpty && !group.isEmpty()) {
+                return new GroupTopics(ErrorCode.NON_EMPTY_GROUP, "The group is not empty.", List.of());
             }
             change.accept(group);
-            return new Topics(ErrorCode.NONE, null, ShareTopics.of(group, image));
-        } catch (GroupException refused) {
-            return new Topics(refused.error(), refused.getMessage(), List.of());
+            return new GroupTopics(ErrorCode.NONE, null, ShareGroupTopics.of(group, image));
+        } catch (GroupException e) {
+            return new GroupTopics(e.error(), e.getMessage(), List.of());
         }
     }
 }

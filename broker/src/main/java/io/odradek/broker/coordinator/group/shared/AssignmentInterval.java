@@ -2,14 +2,14 @@ package io.odradek.broker.coordinator.group.shared;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import java.util.Map;
 
 /** The configured minimum time between two target assignments of a group: its own, or else the broker's. Both are dynamic. */
-public record AssignmentInterval(GroupOwnKeys.Bounded keys, TopicConfigs configs) {
+public record AssignmentInterval(PerGroupKeys.BoundedKey keys, TopicConfigs configs) {
     /** For a broker without static configuration. */
-    AssignmentInterval(GroupOwnKeys.Bounded keys) {
+    AssignmentInterval(PerGroupKeys.BoundedKey keys) {
         this(keys, TopicConfigs.ofController(Map.of()));
     }
 

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.shared;
 
 import io.odradek.broker.limit.CoordinatorBudget;
-import io.odradek.broker.limit.Demand;
+import io.odradek.broker.limit.AllocationKind;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 
@@ -38,27 +38,27 @@ public record GroupMemory(CoordinatorBudget.Account state, CoordinatorBudget.Acc
     }
 
     public void checkNewGroup(String groupId) {
-        if (!state.allows(Demand.NEW, groupBytes(groupId))) {
+        if (!state.allows(AllocationKind.NEW, groupBytes(groupId))) {
             throw new GroupException(ErrorCode.GROUP_MAX_SIZE_REACHED, state.refuse("new group " + groupId));
         }
     }
 
-    void checkMember(String groupId, Demand demand, int requestBytes) {
-        if (!members.allows(demand, MEMBER_BYTES + 2L * requestBytes)) {
+    void checkMember(String groupId, AllocationKind kind, int requestBytes) {
+        if (!members.allows(kind, MEMBER_BYTES + 2L * requestBytes)) {
             throw new GroupException(ErrorCode.GROUP_MAX_SIZE_REACHED, members.refuse("a member of group " + groupId));
         }
     }
 
     /** A member sends a new subscription or assignment. */
     public void checkUpdate(String groupId, int requestBytes) {
-        checkMember(groupId, Demand.REPLACEMENT, requestBytes);
+        checkMember(groupId, AllocationKind.REPLACEMENT, requestBytes);
     }
 
     /** A commit that only overwrites offsets is admitted however full the budget is. */
     public void checkCommit(String groupId, boolean newGroup, long growthBytes) {
         boolean fits = newGroup
-                ? state.allows(Demand.NEW, groupBytes(groupId) + growthBytes)
-                : growthBytes == 0 || state.allows(Demand.GROWTH, growthBytes);
+                ? state.allows(AllocationKind.NEW, groupBytes(groupId) + growthBytes)
+                : growthBytes == 0 || state.allows(AllocationKind.GROWTH, growthBytes);
         if (!fits) {
             throw new GroupException(
                     ErrorCode.INVALID_COMMIT_OFFSET_SIZE, state.refuse("an offset commit of group " + groupId));

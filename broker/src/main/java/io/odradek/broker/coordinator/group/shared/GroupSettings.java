@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.shared;
 
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import java.util.List;
 
 /** What the operator sets, by Kafka's names. Times in milliseconds. */
@@ -30,8 +30,8 @@ public record GroupSettings(
      * @param regexRefreshIntervalMs {@code group.consumer.regex.refresh.interval.ms}
      */
     public record Consumer(
-            GroupNumber sessionTimeout,
-            GroupNumber heartbeatInterval,
+            BoundedGroupConfig sessionTimeout,
+            BoundedGroupConfig heartbeatInterval,
             int maxSize,
             List<String> assignors,
             Migration migration,
@@ -47,13 +47,13 @@ public record GroupSettings(
                 Migration migration,
                 int regexRefreshIntervalMs) {
             this(
-                    new GroupNumber(GroupOwnKeys.SESSION_MS.key(), sessionTimeoutMs),
-                    new GroupNumber(GroupOwnKeys.HEARTBEAT_MS.key(), heartbeatIntervalMs),
+                    new BoundedGroupConfig(PerGroupKeys.SESSION_MS.key(), sessionTimeoutMs),
+                    new BoundedGroupConfig(PerGroupKeys.HEARTBEAT_MS.key(), heartbeatIntervalMs),
                     maxSize,
                     assignors,
                     migration,
                     regexRefreshIntervalMs,
-                    new AssignmentInterval(GroupOwnKeys.ASSIGNMENT_MS));
+                    new AssignmentInterval(PerGroupKeys.ASSIGNMENT_MS));
         }
 
         public static final Consumer DEFAULTS = new Consumer(

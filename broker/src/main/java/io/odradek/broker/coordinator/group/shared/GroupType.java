@@ -7,14 +7,14 @@ public enum GroupType {
     SHARE("share"),
     STREAMS("streams");
 
-    private final String shown;
+    private final String displayName;
 
-    GroupType(String shown) {
-        this.shown = shown;
+    GroupType(String displayName) {
+        this.displayName = displayName;
     }
 
     /** As ListGroups shows it. */
-    public String shown() {
-        return shown;
+    public String displayName() {
+        return displayName;
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.shared;
 
-import io.odradek.controller.image.config.GroupOwnKeys;
+import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.ShareKeys;
 
 /**
@@ -9,17 +9,17 @@ import io.odradek.controller.image.config.ShareKeys;
  * @param maxSize {@code group.share.max.size}
  */
 public record ShareGroupSettings(
-        GroupNumber sessionTimeoutMs,
-        GroupNumber heartbeatIntervalMs,
+        BoundedGroupConfig sessionTimeoutMs,
+        BoundedGroupConfig heartbeatIntervalMs,
         int maxSize,
         AssignmentInterval assignmentInterval) {
     public static final ShareGroupSettings DEFAULTS = new ShareGroupSettings(
-            new GroupNumber(
-                    GroupOwnKeys.SHARE_SESSION_MS.key(),
-                    ShareKeys.SESSION_MS.usual().byDefault()),
-            new GroupNumber(
-                    GroupOwnKeys.SHARE_HEARTBEAT_MS.key(),
-                    ShareKeys.HEARTBEAT_MS.usual().byDefault()),
+            new BoundedGroupConfig(
+                    PerGroupKeys.SHARE_SESSION_MS.key(),
+                    ShareKeys.SESSION_MS.defaultKey().byDefault()),
+            new BoundedGroupConfig(
+                    PerGroupKeys.SHARE_HEARTBEAT_MS.key(),
+                    ShareKeys.HEARTBEAT_MS.defaultKey().byDefault()),
             ShareKeys.MAX_SIZE.byDefault(),
-            new AssignmentInterval(GroupOwnKeys.SHARE_ASSIGNMENT_MS));
+            new AssignmentInterval(PerGroupKeys.SHARE_ASSIGNMENT_MS));
 }

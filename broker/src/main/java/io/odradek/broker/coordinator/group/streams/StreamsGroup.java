@@ -28,17 +28,17 @@ public final class StreamsGroup implements Group {
     private static final int FIRST_EPOCH = 1;
 
     private final String groupId;
-    private final SortedMap<String, Member> members = new TreeMap<>();
+    private final SortedMap<String, StreamsGroupMember> members = new TreeMap<>();
     private final Map<Task, Set<String>> holders = new HashMap<>();
-    private final Hearsay hearsay = new Hearsay();
+    private final TransientGroupState transientState = new TransientGroupState();
     private StreamsGroupMetadataValue metadata =
             StreamsGroupMetadataValue.builder().epoch(FIRST_EPOCH).build();
     private Topology topology = Topology.NONE;
     private int targetEpoch = FIRST_EPOCH;
-    private long targetMadeMs;
-    private @Nullable Layout layout;
+    private long targetTimestampMs;
+    private @Nullable TaskLayout layout;
     private long layoutHash;
-    private @Nullable Endpoints endpoints;
+    private @Nullable QueryEndpoints endpoints;
 
     StreamsGroup(String groupId) {
         this.groupId = groupId;
@@ -65,7 +65,7 @@ public final class StreamsGroup implements Group {
         if (targetEpoch < epoch()) {
             return "Assigning";
         }
-        return members().stream().allMatch(it -> it.holding().isSettledAt(targetEpoch)) ? "Stable" : "Reconciling";
+        return members().stream().allMatch(it -> it.current().isReconciledTo(targetEpoch)) ? "Stable" : "Reconciling";
     }
 
     @Override
@@ -83,13 +83,13 @@ public final class StreamsGroup implements Group {
         return members.containsKey(memberId)
                 || (instanceId != null
                         && members().stream()
-                                .anyMatch(it -> instanceId.equals(it.profile().instanceId())));
+                                .anyMatch(it -> instanceId.equals(it.metadata().instanceId())));
     }
 
     /** The last target, that for nobody, was made when the last member went. */
     @Override
     public OptionalLong emptySinceMs() {
-        return members.isEmpty() ? OptionalLong.of(targetMadeMs) : OptionalLong.empty();
+        return members.isEmpty() ? OptionalLong.of(targetTimestampMs) : OptionalLong.empty();
     }
 
     @Override
@@ -99,12 +99,12 @@ public final class StreamsGroup implements Group {
 
     @Override
     public void checkOffsetCommit(OffsetCommitRequest request, short apiVersion) {
-        Fencing.checkCommit(this, request, apiVersion);
+        StreamsMemberValidator.checkCommit(this, request, apiVersion);
     }
 
     @Override
     public void checkOffsetFetch(@Nullable String memberId, int memberEpoch) {
-        Fencing.checkFetch(this, memberId, memberEpoch);
+        StreamsMemberValidator.checkFetch(this, memberId, memberEpoch);
     }
 
     @Override
@@ -120,8 +120,8 @@ public final class StreamsGroup implements Group {
         return metadata;
     }
 
-    long targetMadeMs() {
-        return targetMadeMs;
+    long targetTimestampMs() {
+        return targetTimestampMs;
     }
 
     int targetEpoch() {
@@ -132,52 +132,52 @@ public final class StreamsGroup implements Group {
         return topology;
     }
 
-    Hearsay hearsay() {
-        return hearsay;
+    TransientGroupState transientState() {
+        return transientState;
     }
 
-    Collection<Member> members() {
+    Collection<StreamsGroupMember> members() {
         return Collections.unmodifiableCollection(members.values());
     }
 
     @Nullable
-    Member find(String memberId) {
+    StreamsGroupMember find(String memberId) {
         return members.get(memberId);
     }
 
     /**
      * @throws GroupException UNKNOWN_MEMBER_ID
      */
-    Member member(String memberId) {
-        Member member = members.get(memberId);
+    StreamsGroupMember member(String memberId) {
+        StreamsGroupMember member = members.get(memberId);
         if (member == null) {
-            throw Fencing.unknown(groupId, memberId);
+            throw StreamsMemberValidator.unknown(groupId, memberId);
         }
         return member;
     }
 
-    Optional<Member> withInstance(@Nullable String instanceId) {
+    Optional<StreamsGroupMember> withInstance(@Nullable String instanceId) {
         return instanceId == null
                 ? Optional.empty()
                 : members().stream()
-                        .filter(it -> instanceId.equals(it.profile().instanceId()))
+                        .filter(it -> instanceId.equals(it.metadata().instanceId()))
                         .findAny();
     }
 
     /** A task is active once in the group, and there once in a process, which has one folder for it. */
-    boolean isFreeFor(Member member, Task task, Role role) {
+    boolean isFreeFor(StreamsGroupMember member, Task task, TaskRole role) {
         return holders.getOrDefault(task, Set.of()).stream()
                 .filter(id -> !id.equals(member.id()))
                 .map(this::member)
                 .noneMatch(other -> other.process().equals(member.process())
-                        || (role == Role.ACTIVE && other.holding().runs(task)));
+                        || (role == TaskRole.ACTIVE && other.current().runs(task)));
     }
 
     /** Worked out anew only when one of the topology's topics has changed. */
-    Layout layout(ClusterImage image) {
+    TaskLayout layout(ClusterImage image) {
         long hash = MetadataHash.of(topology.topics(), image);
         if (layout == null || hash != layoutHash) {
-            layout = Layout.of(
+            layout = TaskLayout.of(
                     topology,
                     name -> image.topic(name).map(it -> it.partitions().size()).orElse(0));
             layoutHash = hash;
@@ -186,10 +186,10 @@ public final class StreamsGroup implements Group {
         return layout;
     }
 
-    Endpoints endpoints(ClusterImage image) {
-        Layout now = layout(image);
+    QueryEndpoints endpoints(ClusterImage image) {
+        TaskLayout now = layout(image);
         if (endpoints == null) {
-            endpoints = Endpoints.of(members(), topology, now);
+            endpoints = QueryEndpoints.of(members(), topology, now);
         }
         return endpoints;
     }
@@ -201,37 +201,37 @@ public final class StreamsGroup implements Group {
     void onTopology(Topology next) {
         topology = next;
         layout = null;
-        hearsay.forgetDescription();
+        transientState.clearDescription();
     }
 
-    void onTarget(int epoch, long madeMs) {
+    void onTarget(int epoch, long timestampMs) {
         targetEpoch = epoch;
-        targetMadeMs = madeMs;
+        targetTimestampMs = timestampMs;
     }
 
-    void onMember(Member member) {
-        Member before = members.put(member.id(), member);
+    void onMember(StreamsGroupMember member) {
+        StreamsGroupMember before = members.put(member.id(), member);
         if (before != null) {
             release(before);
         }
-        member.holding()
+        member.current()
                 .tasks()
                 .forEach(task ->
                         holders.computeIfAbsent(task, _ -> new HashSet<>()).add(member.id()));
         endpoints = null;
     }
 
-    void onMemberGone(String memberId) {
-        Member before = members.remove(memberId);
+    void onMemberRemoved(String memberId) {
+        StreamsGroupMember before = members.remove(memberId);
         if (before != null) {
             release(before);
-            hearsay.forget(memberId, members.isEmpty());
+            transientState.removeMember(memberId, members.isEmpty());
             endpoints = null;
         }
     }
 
-    private void release(Member member) {
-        member.holding()
+    private void release(StreamsGroupMember member) {
+        member.current()
                 .tasks()
                 .forEach(task -> holders.computeIfPresent(task, (_, ids) -> {
                     ids.remove(member.id());

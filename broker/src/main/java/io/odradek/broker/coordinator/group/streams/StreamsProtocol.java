@@ -2,12 +2,12 @@ package io.odradek.broker.coordinator.group.streams;
 
 import io.odradek.broker.coordinator.group.shared.Group;
 import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.Groups;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
 import io.odradek.broker.coordinator.group.shared.StreamsSettings;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
-import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorKey;
@@ -24,33 +24,33 @@ import java.util.function.BiConsumer;
  * <p>Whoever calls must see to it that each appended record is at once replayed here.
  */
 public final class StreamsProtocol {
-    private final Groups groups;
+    private final GroupTable groups;
     private final StreamsReplay replay;
-    private final Sessions sessions;
+    private final StreamsMemberTimers sessions;
     private final TopologyDescriptions descriptions;
-    private final Heartbeats heartbeats;
+    private final StreamsHeartbeatProcessor heartbeats;
     private ClusterImage image = ClusterImage.EMPTY;
 
     /**
      * @param removal takes away an empty group of another protocol, but not its offsets
      */
-    public StreamsProtocol(StreamsSettings settings, Groups groups, Timers timers, BiConsumer<Group, Effects> removal) {
-        Targets targets = new Targets(settings, timers);
+    public StreamsProtocol(StreamsSettings settings, GroupTable groups, CoordinatorTimers timers, BiConsumer<Group, CoordinatorEffects> removal) {
+        StreamsTargetAssigner targets = new StreamsTargetAssigner(settings, timers);
         this.groups = groups;
         this.replay = new StreamsReplay(groups);
-        this.sessions = new Sessions(settings, timers, targets, () -> image);
+        this.sessions = new StreamsMemberTimers(settings, timers, targets, () -> image);
         this.descriptions = new TopologyDescriptions(groups, timers);
-        this.heartbeats = new Heartbeats(
+        this.heartbeats = new StreamsHeartbeatProcessor(
                 groups,
-                new Joins(settings, groups, targets, sessions, removal),
+                new StreamsJoinHandler(settings, groups, targets, sessions, removal),
                 targets,
                 sessions,
-                new Answers(settings, targets, descriptions));
+                new StreamsResponseBuilder(settings, targets, descriptions));
     }
 
     /** Whether records of the key are for {@link #replay}. */
-    public static boolean knows(CoordinatorKey key) {
-        return StreamsReplay.knows(key);
+    public static boolean handles(CoordinatorKey key) {
+        return StreamsReplay.handles(key);
     }
 
     public void replay(CoordinatorRecord record) {
@@ -58,11 +58,11 @@ public final class StreamsProtocol {
     }
 
     /** All sessions begin anew, so that nobody is fenced for what a failover took. */
-    public void loaded(ClusterImage current, Now now, Effects out) {
+    public void loaded(ClusterImage current, StepTime now, CoordinatorEffects out) {
         image = current;
         for (Group group : groups.all()) {
             if (group instanceof StreamsGroup it) {
-                it.members().forEach(member -> sessions.heard(it, member, new Moment(image, now, out)));
+                it.members().forEach(member -> sessions.renewSession(it, member, new StepContext(image, now, out)));
             }
         }
     }
@@ -72,29 +72,29 @@ public final class StreamsProtocol {
         image = current;
     }
 
-    public HeartbeatOutcome heartbeat(RequestOrigin from, StreamsGroupHeartbeatRequest request, Now now, Effects out) {
+    public StreamsHeartbeatResult heartbeat(RequestOrigin from, StreamsGroupHeartbeatRequest request, StepTime now, CoordinatorEffects out) {
         try {
-            return heartbeats.heartbeat(from, request, new Moment(image, now, out));
-        } catch (GroupException refused) {
-            return HeartbeatOutcome.refusal(refused.error(), refused.getMessage());
+            return heartbeats.heartbeat(from, request, new StepContext(image, now, out));
+        } catch (GroupException e) {
+            return StreamsHeartbeatResult.failure(e.error(), e.getMessage());
         }
     }
 
-    public StreamsGroupTopologyDescriptionUpdateResponse keepDescription(
+    public StreamsGroupTopologyDescriptionUpdateResponse updateDescription(
             StreamsGroupTopologyDescriptionUpdateRequest request) {
         try {
-            descriptions.keep(request);
+            descriptions.store(request);
             return StreamsGroupTopologyDescriptionUpdateResponse.builder().build();
-        } catch (GroupException refused) {
+        } catch (GroupException e) {
             return new StreamsGroupTopologyDescriptionUpdateResponse(
-                    0, refused.error().code(), refused.getMessage());
+                    0, e.error().code(), e.getMessage());
         }
     }
 
     public DescribedGroup describe(String groupId, short version, boolean withProcessors) {
         Group found = groups.find(groupId);
         if (found instanceof StreamsGroup group) {
-            return Description.of(group, version, withProcessors, image);
+            return StreamsGroupDescriber.of(group, version, withProcessors, image);
         }
         return DescribedGroup.builder()
                 .groupId(groupId)

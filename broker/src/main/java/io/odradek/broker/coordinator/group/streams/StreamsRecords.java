@@ -37,7 +37,7 @@ final class StreamsRecords {
         return CoordinatorRecord.of(new StreamsGroupTopologyKey(groupId), topology.value(), 0);
     }
 
-    static CoordinatorRecord profile(String groupId, String memberId, StreamsGroupMemberMetadataValue value) {
+    static CoordinatorRecord memberMetadata(String groupId, String memberId, StreamsGroupMemberMetadataValue value) {
         return CoordinatorRecord.of(new StreamsGroupMemberMetadataKey(groupId, memberId), value, 0);
     }
 
@@ -48,16 +48,16 @@ final class StreamsRecords {
                 0);
     }
 
-    static CoordinatorRecord target(String groupId, String memberId, Assignment target) {
+    static CoordinatorRecord target(String groupId, String memberId, TaskAssignment target) {
         var value = new StreamsGroupTargetAssignmentMemberValue(
-                target.write(Role.ACTIVE, StreamsGroupTargetAssignmentMemberValue.TaskIds::new),
-                target.write(Role.STANDBY, StreamsGroupTargetAssignmentMemberValue.TaskIds::new),
-                target.write(Role.WARMUP, StreamsGroupTargetAssignmentMemberValue.TaskIds::new));
+                target.write(TaskRole.ACTIVE, StreamsGroupTargetAssignmentMemberValue.TaskIds::new),
+                target.write(TaskRole.STANDBY, StreamsGroupTargetAssignmentMemberValue.TaskIds::new),
+                target.write(TaskRole.WARMUP, StreamsGroupTargetAssignmentMemberValue.TaskIds::new));
         return CoordinatorRecord.of(new StreamsGroupTargetAssignmentMemberKey(groupId, memberId), value, 0);
     }
 
-    static Assignment target(StreamsGroupTargetAssignmentMemberValue value) {
-        return Assignment.read(
+    static TaskAssignment target(StreamsGroupTargetAssignmentMemberValue value) {
+        return TaskAssignment.read(
                 value.activeTasks(),
                 value.standbyTasks(),
                 value.warmupTasks(),
@@ -65,35 +65,35 @@ final class StreamsRecords {
                 StreamsGroupTargetAssignmentMemberValue.TaskIds::partitions);
     }
 
-    static CoordinatorRecord holding(String groupId, String memberId, Holding holding) {
+    static CoordinatorRecord current(String groupId, String memberId, StreamsCurrentAssignment current) {
         BiFunction<String, List<Integer>, TaskIds> copies = (id, partitions) -> new TaskIds(id, partitions, null);
         BiFunction<String, List<Integer>, TaskIds> active = (id, partitions) -> new TaskIds(
                 id,
                 partitions,
                 partitions.stream()
-                        .map(p -> holding.since().getOrDefault(new Task(id, p), 0))
+                        .map(p -> current.assignmentEpochs().getOrDefault(new Task(id, p), 0))
                         .toList());
         var value = new StreamsGroupCurrentMemberAssignmentValue(
-                holding.epoch(),
-                holding.previousEpoch(),
-                state(holding),
-                holding.assigned().write(Role.ACTIVE, active),
-                holding.assigned().write(Role.STANDBY, copies),
-                holding.assigned().write(Role.WARMUP, copies),
-                holding.revoking().write(Role.ACTIVE, active),
-                holding.revoking().write(Role.STANDBY, copies),
-                holding.revoking().write(Role.WARMUP, copies));
+                current.epoch(),
+                current.previousEpoch(),
+                state(current),
+                current.assigned().write(TaskRole.ACTIVE, active),
+                current.assigned().write(TaskRole.STANDBY, copies),
+                current.assigned().write(TaskRole.WARMUP, copies),
+                current.revoking().write(TaskRole.ACTIVE, active),
+                current.revoking().write(TaskRole.STANDBY, copies),
+                current.revoking().write(TaskRole.WARMUP, copies));
         return CoordinatorRecord.of(new StreamsGroupCurrentMemberAssignmentKey(groupId, memberId), value, 0);
     }
 
-    private static byte state(Holding holding) {
-        if (!holding.revoking().isEmpty()) {
+    private static byte state(StreamsCurrentAssignment current) {
+        if (!current.revoking().isEmpty()) {
             return UNREVOKED_TASKS;
         }
-        return holding.waits() ? UNRELEASED_TASKS : STABLE;
+        return current.awaitsRelease() ? UNRELEASED_TASKS : STABLE;
     }
 
-    static Holding holding(StreamsGroupCurrentMemberAssignmentValue value) {
+    static StreamsCurrentAssignment current(StreamsGroupCurrentMemberAssignmentValue value) {
         Map<Task, Integer> since = new HashMap<>();
         Stream.concat(value.activeTasks().stream(), value.activeTasksPendingRevocation().stream())
                 .forEach(ids -> {
@@ -104,7 +104,7 @@ final class StreamsRecords {
                         since.put(task, epochs == null ? value.memberEpoch() : epochs.get(i));
                     }
                 });
-        return new Holding(
+        return new StreamsCurrentAssignment(
                 value.memberEpoch(),
                 value.previousMemberEpoch(),
                 read(value.activeTasks(), value.standbyTasks(), value.warmupTasks()),
@@ -116,8 +116,8 @@ final class StreamsRecords {
                 Map.copyOf(since));
     }
 
-    private static Assignment read(List<TaskIds> active, List<TaskIds> standby, List<TaskIds> warmup) {
-        return Assignment.read(active, standby, warmup, TaskIds::subtopologyId, TaskIds::partitions);
+    private static TaskAssignment read(List<TaskIds> active, List<TaskIds> standby, List<TaskIds> warmup) {
+        return TaskAssignment.read(active, standby, warmup, TaskIds::subtopologyId, TaskIds::partitions);
     }
 
     static List<CoordinatorRecord> memberTombstones(String groupId, String memberId) {

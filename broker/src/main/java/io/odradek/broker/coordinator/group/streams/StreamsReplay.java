@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.Groups;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
 import io.odradek.wire.coordinator.CoordinatorKey;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.CoordinatorValue;
@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
  * Applies records to streams groups. A value brings its group and member into being, since a
  * compacted log has them in any order. Tombstones come together, and the last of them counts.
  */
-record StreamsReplay(Groups groups) {
-    static boolean knows(CoordinatorKey key) {
+record StreamsReplay(GroupTable groups) {
+    static boolean handles(CoordinatorKey key) {
         return switch (key.type()) {
             case StreamsGroupMetadataKey.TYPE,
                     StreamsGroupTopologyKey.TYPE,
@@ -52,12 +52,12 @@ record StreamsReplay(Groups groups) {
             case StreamsGroupMemberMetadataKey key ->
                 change(key.groupId(), key.memberId(), it -> it.with((StreamsGroupMemberMetadataValue) value));
             case StreamsGroupTargetAssignmentMemberKey key -> {
-                Assignment target = StreamsRecords.target((StreamsGroupTargetAssignmentMemberValue) value);
+                TaskAssignment target = StreamsRecords.target((StreamsGroupTargetAssignmentMemberValue) value);
                 change(key.groupId(), key.memberId(), it -> it.with(target));
             }
             case StreamsGroupCurrentMemberAssignmentKey key -> {
-                Holding holding = StreamsRecords.holding((StreamsGroupCurrentMemberAssignmentValue) value);
-                change(key.groupId(), key.memberId(), it -> it.with(holding));
+                StreamsCurrentAssignment current = StreamsRecords.current((StreamsGroupCurrentMemberAssignmentValue) value);
+                change(key.groupId(), key.memberId(), it -> it.with(current));
             }
             default -> throw new IllegalArgumentException("not of a streams group: " + record.key());
         }
@@ -68,14 +68,14 @@ record StreamsReplay(Groups groups) {
             groups.remove(groupId);
         } else if (key instanceof StreamsGroupMemberMetadataKey(String groupId, String memberId)
                 && groups.find(groupId) instanceof StreamsGroup group) {
-            group.onMemberGone(memberId);
+            group.onMemberRemoved(memberId);
         }
     }
 
-    private void change(String groupId, String memberId, UnaryOperator<Member> change) {
+    private void change(String groupId, String memberId, UnaryOperator<StreamsGroupMember> change) {
         StreamsGroup group = group(groupId);
-        Member member = group.find(memberId);
-        group.onMember(change.apply(member == null ? Member.blank(memberId) : member));
+        StreamsGroupMember member = group.find(memberId);
+        group.onMember(change.apply(member == null ? StreamsGroupMember.placeholder(memberId) : member));
     }
 
     private StreamsGroup group(String groupId) {

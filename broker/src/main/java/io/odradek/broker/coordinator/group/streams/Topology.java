@@ -95,7 +95,7 @@ final class Topology {
         return value.epoch();
     }
 
-    List<Subtopology> parts() {
+    List<Subtopology> subtopologies() {
         return value.subtopologies();
     }
 

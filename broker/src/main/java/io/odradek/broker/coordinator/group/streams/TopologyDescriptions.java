@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.streams;
 
 import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.Groups;
-import io.odradek.broker.coordinator.runtime.Timers;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.StreamsGroupDescribeResponse.TopologyDescription;
 import io.odradek.wire.message.StreamsGroupDescribeResponse.TopologyDescriptionGlobalStore;
@@ -15,30 +15,30 @@ import java.util.stream.Stream;
  * The processors of a topology, for people to look at (KIP-1331). They are kept in memory; a
  * coordinator that lacks them asks a member.
  */
-record TopologyDescriptions(Groups groups, Timers timers) {
-    private record Asked(String groupId) {}
+record TopologyDescriptions(GroupTable groups, CoordinatorTimers timers) {
+    private record DescriptionRequested(String groupId) {}
 
     /** Of all groups of one coordinator, as they are sent. */
     static final int BYTES_MAX = 1 << 20;
 
-    private static final int ASK_AGAIN_MS = 30_000;
+    private static final int REQUEST_RETRY_MS = 30_000;
 
     /** Whether the member that is being answered is to send it; one at a time is asked. */
-    boolean asks(StreamsGroup group, Moment at) {
-        Asked asked = new Asked(group.groupId());
-        if (!group.hearsay().lacksDescription() || timers.isSet(asked)) {
+    boolean shouldRequest(StreamsGroup group, StepContext context) {
+        DescriptionRequested requested = new DescriptionRequested(group.groupId());
+        if (!group.transientState().lacksDescription() || timers.isSet(requested)) {
             return false;
         }
-        timers.set(asked, at.inMs(ASK_AGAIN_MS), (_, _) -> {});
+        timers.set(requested, context.deadlineAfter(REQUEST_RETRY_MS), (_, _) -> {});
         return true;
     }
 
     /**
      * @throws GroupException if it is not kept
      */
-    void keep(StreamsGroupTopologyDescriptionUpdateRequest request) {
+    void store(StreamsGroupTopologyDescriptionUpdateRequest request) {
         if (!(groups.find(request.groupId()) instanceof StreamsGroup group) || group.find(request.memberId()) == null) {
-            throw Fencing.unknown(request.groupId(), request.memberId());
+            throw StreamsMemberValidator.unknown(request.groupId(), request.memberId());
         }
         if (request.topologyEpoch() != group.topology().epoch()) {
             throw new GroupException(
@@ -46,35 +46,35 @@ record TopologyDescriptions(Groups groups, Timers timers) {
                     "The group's topology has epoch %d, not %d."
                             .formatted(group.topology().epoch(), request.topologyEpoch()));
         }
-        timers.cancel(new Asked(group.groupId()));
-        if (request.size((short) 0) > BYTES_MAX - bytesBesides(group)) {
-            group.hearsay().refuseDescription();
+        timers.cancel(new DescriptionRequested(group.groupId()));
+        if (request.size((short) 0) > BYTES_MAX - bytesOfOtherGroups(group)) {
+            group.transientState().rejectDescription();
             throw new GroupException(
                     ErrorCode.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
                     "The coordinator has no room for this description. The application runs without it.");
         }
-        group.hearsay().describe(request);
+        group.transientState().setDescription(request);
     }
 
-    private long bytesBesides(StreamsGroup group) {
+    private long bytesOfOtherGroups(StreamsGroup group) {
         return groups.all().stream()
                 .filter(other -> !other.groupId().equals(group.groupId()))
                 .flatMap(other ->
-                        other instanceof StreamsGroup it ? it.hearsay().description().stream() : Stream.empty())
-                .mapToLong(kept -> kept.size((short) 0))
+                        other instanceof StreamsGroup it ? it.transientState().description().stream() : Stream.empty())
+                .mapToLong(stored -> stored.size((short) 0))
                 .sum();
     }
 
-    static TopologyDescription shown(StreamsGroupTopologyDescriptionUpdateRequest kept) {
+    static TopologyDescription toDescription(StreamsGroupTopologyDescriptionUpdateRequest stored) {
         return new TopologyDescription(
-                kept.topologyDescription().subtopologies().stream()
+                stored.topologyDescription().subtopologies().stream()
                         .map(part -> new TopologyDescriptionSubtopology(
                                 part.subtopologyId(),
                                 part.nodes().stream()
                                         .map(TopologyDescriptions::node)
                                         .toList()))
                         .toList(),
-                kept.topologyDescription().globalStores().stream()
+                stored.topologyDescription().globalStores().stream()
                         .map(store -> new TopologyDescriptionGlobalStore(node(store.source()), node(store.processor())))
                         .toList());
     }

@@ -3,8 +3,8 @@ package io.odradek.broker.coordinator.group.consumer;
 import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
@@ -44,7 +44,7 @@ final class ConsumerSimulation {
         final String name;
         final @Nullable String instanceId;
         SimulatedConsumer consumer;
-        int life;
+        int incarnation;
         boolean up = true;
         long stalledUntilMs;
         int request;
@@ -57,10 +57,10 @@ final class ConsumerSimulation {
         }
 
         void restart(List<String> topics) {
-            life++;
+            incarnation++;
             up = true;
             waiting = false;
-            consumer = new SimulatedConsumer(GROUP, name + "-" + life, instanceId, topics);
+            consumer = new SimulatedConsumer(GROUP, name + "-" + incarnation, instanceId, topics);
         }
     }
 
@@ -85,7 +85,7 @@ final class ConsumerSimulation {
     ConsumerSimulation(long seed) {
         this.seed = seed;
         this.random = new Random(seed);
-        this.coordinator = fresh();
+        this.coordinator = loadCoordinator();
         for (int i = 0; i < 5; i++) {
             Actor actor = new Actor("m" + i, i < 2 ? "i" + i : null, subscription());
             if (i == 4) {
@@ -98,7 +98,7 @@ final class ConsumerSimulation {
 
     /** A time of faults, then one without, at the end of which all must be well. */
     void run(int faultyMs) {
-        disturbLater();
+        scheduleFault();
         runUntil(faultyMs);
         faults = false;
         for (Actor actor : actors) {
@@ -137,8 +137,8 @@ final class ConsumerSimulation {
         return faults && random.nextDouble() < probability;
     }
 
-    private Now now() {
-        return new Now(nowMs, 1_700_000_000_000L + nowMs);
+    private StepTime now() {
+        return new StepTime(nowMs, 1_700_000_000_000L + nowMs);
     }
 
     private List<String> subscription() {
@@ -147,15 +147,15 @@ final class ConsumerSimulation {
 
     // The coordinator: commits a while later, and loses the rest when it moves.
 
-    private GroupCoordinator fresh() {
+    private GroupCoordinator loadCoordinator() {
         GroupCoordinator made = new GroupCoordinator(settings, new Random(random.nextLong()));
         log.forEach(made::replay);
         return made;
     }
 
-    private void step(Consumer<Effects> what) {
+    private void step(Consumer<CoordinatorEffects> what) {
         List<Runnable> replies = new ArrayList<>();
-        what.accept(new Effects() {
+        what.accept(new CoordinatorEffects() {
             @Override
             public void append(CoordinatorRecord record) {
                 log.add(CoordinatorRecord.readGroup(record.keyBytes(), record.valueBytes())
@@ -163,8 +163,8 @@ final class ConsumerSimulation {
             }
 
             @Override
-            public <R> void reply(ReplyTo<R> to, R answer) {
-                replies.add(() -> to.send(answer));
+            public <R> void reply(ReplyTo<R> to, R response) {
+                replies.add(() -> to.send(response));
             }
         });
         int started = term;
@@ -191,7 +191,7 @@ final class ConsumerSimulation {
         compact(random.nextInt(committed + 1));
         committed = log.size();
         term++;
-        coordinator = fresh();
+        coordinator = loadCoordinator();
         step(out -> coordinator.loaded(image, now(), out));
     }
 
@@ -230,38 +230,38 @@ final class ConsumerSimulation {
         SimulatedConsumer consumer = actor.consumer;
         int request = ++actor.request;
         actor.waiting = true;
-        call(consumer.next(), answer -> {
+        call(consumer.next(), response -> {
             if (actor.consumer == consumer && actor.request == request && actor.waiting && actor.up) {
                 actor.waiting = false;
-                consumer.answered(answer);
-                nobodyReadsWhatAnotherReads();
+                consumer.onResponse(response);
+                checkExclusiveOwnership();
             }
         });
         after(2_000, () -> {
             if (actor.consumer == consumer && actor.request == request) {
                 if (actor.waiting) {
-                    consumer.unanswered();
+                    consumer.onResponseLost();
                 }
                 actor.waiting = false;
             }
         });
     }
 
-    private void call(ConsumerGroupHeartbeatRequest request, Consumer<ConsumerGroupHeartbeatResponse> answered) {
+    private void call(ConsumerGroupHeartbeatRequest request, Consumer<ConsumerGroupHeartbeatResponse> onResponse) {
         if (chance(0.03)) {
             return;
         }
         ReplyTo<ConsumerGroupHeartbeatResponse> reply = new ReplyTo<>() {
             @Override
-            public void send(ConsumerGroupHeartbeatResponse answer) {
+            public void send(ConsumerGroupHeartbeatResponse response) {
                 if (!chance(0.03)) {
-                    after(1 + random.nextInt(30), () -> answered.accept(answer));
+                    after(1 + random.nextInt(30), () -> onResponse.accept(response));
                 }
             }
 
             @Override
-            public void fail(ErrorCode why) {
-                throw new AssertionError(why);
+            public void fail(ErrorCode error) {
+                throw new AssertionError(error);
             }
         };
         after(
@@ -272,16 +272,16 @@ final class ConsumerSimulation {
 
     // What goes wrong.
 
-    private void disturbLater() {
+    private void scheduleFault() {
         after(500 + random.nextInt(3_000), () -> {
             if (faults) {
-                disturb();
-                disturbLater();
+                injectFault();
+                scheduleFault();
             }
         });
     }
 
-    private void disturb() {
+    private void injectFault() {
         Actor actor = actors.get(random.nextInt(actors.size()));
         switch (random.nextInt(8)) {
             case 0 -> failOver();
@@ -299,11 +299,11 @@ final class ConsumerSimulation {
         }
     }
 
-    private void leave(Actor actor, int how) {
+    private void leave(Actor actor, int leaveEpoch) {
         if (actor.up) {
-            call(actor.consumer.leaving(how), answer -> {});
+            call(actor.consumer.leaving(leaveEpoch), response -> {});
             actor.up = false;
-            actor.consumer.forget();
+            actor.consumer.reset();
             after(random.nextInt(5_000), () -> actor.restart(subscription()));
         }
     }
@@ -325,15 +325,15 @@ final class ConsumerSimulation {
 
     private DescribedGroup describe() {
         DescribedGroup[] seen = new DescribedGroup[1];
-        Effects out = new Effects() {
+        CoordinatorEffects out = new CoordinatorEffects() {
             @Override
             public void append(CoordinatorRecord record) {
                 throw new AssertionError("to describe changes nothing: " + record);
             }
 
             @Override
-            public <R> void reply(ReplyTo<R> to, R answer) {
-                seen[0] = (DescribedGroup) answer;
+            public <R> void reply(ReplyTo<R> to, R response) {
+                seen[0] = (DescribedGroup) response;
             }
         };
         coordinator.describeConsumerGroup(
@@ -341,17 +341,17 @@ final class ConsumerSimulation {
                 GROUP,
                 new ReplyTo<>() {
                     @Override
-                    public void send(DescribedGroup answer) {}
+                    public void send(DescribedGroup response) {}
 
                     @Override
-                    public void fail(ErrorCode why) {}
+                    public void fail(ErrorCode error) {}
                 },
                 now(),
                 out);
         return seen[0];
     }
 
-    private void nobodyReadsWhatAnotherReads() {
+    private void checkExclusiveOwnership() {
         Set<String> members = new TreeSet<>();
         Map<String, String> assigned = new HashMap<>();
         for (var member : describe().members()) {
@@ -376,7 +376,7 @@ final class ConsumerSimulation {
     }
 
     private void converged() {
-        nobodyReadsWhatAnotherReads();
+        checkExclusiveOwnership();
         check(describe().groupState().equals("Stable"), "not stable: " + describe());
         Set<SimulatedConsumer.Partition> read = new TreeSet<>();
         actors.forEach(actor -> read.addAll(actor.consumer.owned()));
@@ -393,12 +393,12 @@ final class ConsumerSimulation {
 
     /** A restarted process subscribes by names alone. */
     private boolean regexIsAlive() {
-        return actors.getLast().life == 0;
+        return actors.getLast().incarnation == 0;
     }
 
-    private void check(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new AssertionError(otherwise
+    private void check(boolean condition, String message) {
+        if (!condition) {
+            throw new AssertionError(message
                     + "; at "
                     + nowMs
                     + " ms. Again: ./test broker ConsumerSimulationTest -Dconsumer.seed="

@@ -36,9 +36,9 @@ public final class SimulatedConsumer {
     private int rebalanceTimeoutMs = 60_000;
     private int epoch;
     private Set<Partition> owned = new TreeSet<>();
-    private boolean sayEverything;
-    private boolean sayOwned;
-    private boolean saySubscription;
+    private boolean sendAllFields;
+    private boolean sendOwned;
+    private boolean sendSubscription;
 
     public SimulatedConsumer(String groupId, String memberId, @Nullable String instanceId, List<String> topics) {
         this.groupId = groupId;
@@ -49,7 +49,7 @@ public final class SimulatedConsumer {
 
     public SimulatedConsumer regex(String regex) {
         this.regex = regex;
-        saySubscription = true;
+        sendSubscription = true;
         return this;
     }
 
@@ -65,7 +65,7 @@ public final class SimulatedConsumer {
 
     public void subscribe(List<String> others) {
         topics = others;
-        saySubscription = true;
+        sendSubscription = true;
     }
 
     public String memberId() {
@@ -87,31 +87,31 @@ public final class SimulatedConsumer {
 
     /** What it says next: everything when it joins or is unsure, else what has changed. */
     public ConsumerGroupHeartbeatRequest next() {
-        boolean everything = epoch == 0 || sayEverything;
+        boolean everything = epoch == 0 || sendAllFields;
         return request(epoch)
                 .rackId(null)
                 .rebalanceTimeoutMs(everything ? rebalanceTimeoutMs : -1)
-                .subscribedTopicNames(everything || saySubscription ? topics : null)
-                .subscribedTopicRegex(everything || saySubscription ? regex : null)
+                .subscribedTopicNames(everything || sendSubscription ? topics : null)
+                .subscribedTopicRegex(everything || sendSubscription ? regex : null)
                 .serverAssignor(everything ? assignor : null)
-                .topicPartitions(everything || sayOwned ? claims() : null)
+                .topicPartitions(everything || sendOwned ? claims() : null)
                 .build();
     }
 
     /**
      * What it says last, or for a while.
      *
-     * @param how -1 or -2
+     * @param leaveEpoch -1 or -2
      */
-    public ConsumerGroupHeartbeatRequest leaving(int how) {
-        return request(how).build();
+    public ConsumerGroupHeartbeatRequest leaving(int leaveEpoch) {
+        return request(leaveEpoch).build();
     }
 
-    private ConsumerGroupHeartbeatRequest.Builder request(int said) {
+    private ConsumerGroupHeartbeatRequest.Builder request(int memberEpoch) {
         return ConsumerGroupHeartbeatRequest.builder()
                 .groupId(groupId)
                 .memberId(memberId)
-                .memberEpoch(said)
+                .memberEpoch(memberEpoch)
                 .instanceId(instanceId);
     }
 
@@ -127,39 +127,39 @@ public final class SimulatedConsumer {
     }
 
     /** The answer to {@link #next}. Refused, it lets go of everything and joins anew. */
-    public ErrorCode answered(ConsumerGroupHeartbeatResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    public ErrorCode onResponse(ConsumerGroupHeartbeatResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             if (error == ErrorCode.FENCED_MEMBER_EPOCH || error == ErrorCode.UNKNOWN_MEMBER_ID) {
-                forget();
+                reset();
             }
             return error;
         }
-        epoch = answer.memberEpoch();
-        sayEverything = false;
-        sayOwned = false;
-        saySubscription = false;
-        if (answer.assignment() != null) {
+        epoch = response.memberEpoch();
+        sendAllFields = false;
+        sendOwned = false;
+        sendSubscription = false;
+        if (response.assignment() != null) {
             Set<Partition> given = new TreeSet<>();
-            for (var topic : answer.assignment().topicPartitions()) {
+            for (var topic : response.assignment().topicPartitions()) {
                 topic.partitions().forEach(p -> given.add(new Partition(topic.topicId(), p)));
             }
-            sayOwned = !given.equals(owned);
+            sendOwned = !given.equals(owned);
             owned = given;
         }
         return error;
     }
 
     /** No answer came: it cannot know what was heard. */
-    public void unanswered() {
-        sayEverything = true;
+    public void onResponseLost() {
+        sendAllFields = true;
     }
 
     /** As after a restart. */
-    public void forget() {
+    public void reset() {
         epoch = 0;
         owned = new TreeSet<>();
-        sayEverything = false;
-        sayOwned = false;
+        sendAllFields = false;
+        sendOwned = false;
     }
 }

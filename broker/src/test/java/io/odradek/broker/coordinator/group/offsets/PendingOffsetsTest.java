@@ -26,7 +26,7 @@ final class PendingOffsetsTest {
     }
 
     @Test
-    void whatIsCommittedLastInTheLogCountsWhicheverTransactionEndsLast() {
+    void lastCommitInTheLogWinsWhicheverTransactionEndsLast() {
         for (long seed = 1; seed <= 2_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             AtomicLong charged = new AtomicLong();
@@ -44,7 +44,7 @@ final class PendingOffsetsTest {
                     }
                     case 1 -> end(table, written, producer, random.nextBoolean());
                     default -> {
-                        table.hold(producer, commit(partition, at));
+                        table.addPending(producer, commit(partition, at));
                         records.put(at, producer);
                     }
                 }
@@ -69,7 +69,7 @@ final class PendingOffsetsTest {
     /** What is aborted never was; what is committed is like any other record. */
     private static void end(
             OffsetTable table, Map<Integer, Map<Long, Long>> written, long producer, boolean committed) {
-        table.ended(producer, committed);
+        table.completeTransaction(producer, committed);
         written.values().forEach(records -> {
             if (committed) {
                 records.replaceAll((_, by) -> by == producer ? -1L : by);
@@ -80,14 +80,14 @@ final class PendingOffsetsTest {
     }
 
     @Test
-    void aGroupWithPendingOffsetsIsNotEmptyOfThem() {
+    void pendingOffsetsCountAsOffsetsOfTheGroup() {
         OffsetTable table = new OffsetTable(_ -> {});
-        table.hold(7, commit(0, 5));
+        table.addPending(7, commit(0, 5));
         assertTrue(table.hasAny("g"));
         assertTrue(table.isPending("g", "t", 0));
         assertEquals(1, table.tombstones("g").size());
         table.tombstones("g").forEach(table::replay);
-        table.ended(7, true);
+        table.completeTransaction(7, true);
         assertFalse(table.hasAny("g"), "it was deleted meanwhile");
     }
 }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One seed's story: trouble first, then peace, in which the group must come to rest. */
 final class GroupSimulation {
-    private static final int TROUBLE_MS = 180_000;
-    private static final int PEACE_MS = 180_000;
+    private static final int FAULTY_MS = 180_000;
+    private static final int RECOVERY_MS = 180_000;
     private static final int PARTITIONS_MAX = 24;
 
     /** Which protocols the members speak. */
@@ -24,16 +24,16 @@ final class GroupSimulation {
 
     private final Kind kind;
     private final SimWorld world;
-    private final Recognised recognised = new Recognised();
-    private final CommittedOffsets offsets = new CommittedOffsets();
+    private final OwnershipChecker ownership = new OwnershipChecker();
+    private final CommittedOffsetChecker offsets = new CommittedOffsetChecker();
     private final SimHost host;
     private final List<SimMember> members = new ArrayList<>();
 
     /** Of the members too: those who claim the instance id of another. */
     private final List<SimMember> twins = new ArrayList<>();
 
-    private long troubleEndsMs;
-    private int takeovers;
+    private long faultsEndMs;
+    private int failovers;
 
     GroupSimulation(long seed, Kind kind) {
         this.kind = kind;
@@ -54,14 +54,14 @@ final class GroupSimulation {
                 settings,
                 record -> {
                     offsets.committed(record);
-                    recognised.committed(record);
+                    ownership.committed(record);
                 },
-                recognised::checkLog);
+                ownership::checkLog);
         SimGroup group = new SimGroup(
                 "group",
                 world,
                 new SimNet(world, host, kind == Kind.CLASSIC),
-                kind == Kind.CLASSIC ? new ClassicOwners() : null,
+                kind == Kind.CLASSIC ? new ClassicOwnershipChecker() : null,
                 offsets);
         int count = world.between(1, 7);
         for (int n = 0; n < count; n++) {
@@ -93,20 +93,20 @@ final class GroupSimulation {
      * @throws Violation if a promise is broken
      */
     void run() {
-        troubleEndsMs = world.nowMs() + TROUBLE_MS;
-        makeTrouble();
-        runUntil(troubleEndsMs);
-        makePeace();
-        long deadlineMs = world.nowMs() + PEACE_MS;
+        faultsEndMs = world.nowMs() + FAULTY_MS;
+        injectFault();
+        runUntil(faultsEndMs);
+        stopFaults();
+        long deadlineMs = world.nowMs() + RECOVERY_MS;
         runUntil(world.nowMs() + 15_000);
-        while (!isAtRest()) {
+        while (!hasConverged()) {
             Violation.unless(
-                    world.nowMs() < deadlineMs, "the group is not at rest: " + restlessness() + "; " + recognised);
+                    world.nowMs() < deadlineMs, "the group is not at rest: " + divergence() + "; " + ownership);
             runUntil(world.nowMs() + 1_000);
         }
         // Rest is not a moment.
         runUntil(world.nowMs() + 30_000);
-        Violation.unless(isAtRest(), "the group did not stay at rest: " + restlessness());
+        Violation.unless(hasConverged(), "the group did not stay at rest: " + divergence());
         world.trace("rests");
     }
 
@@ -124,12 +124,12 @@ final class GroupSimulation {
             } else {
                 world.runNext();
             }
-            recognised.checkBeliefs(members);
+            ownership.checkMemberViews(members);
         }
     }
 
-    private void makeTrouble() {
-        if (world.nowMs() >= troubleEndsMs) {
+    private void injectFault() {
+        if (world.nowMs() >= faultsEndMs) {
             return;
         }
         SimMember member = members.get(world.between(0, members.size() - 1));
@@ -143,11 +143,11 @@ final class GroupSimulation {
         } else if (what < 40) {
             member.stall(world.between(1_000, 25_000));
         } else if (what < 55 && host.isUp()) {
-            takeOver();
+            failOver();
         } else if (what < 60 && world.partitions() < PARTITIONS_MAX) {
             addPartitions();
         }
-        world.after(world.chance(0.3) ? world.between(10, 1_000) : world.between(1_000, 12_000), this::makeTrouble);
+        world.after(world.chance(0.3) ? world.between(10, 1_000) : world.between(1_000, 12_000), this::injectFault);
     }
 
     private void addPartitions() {
@@ -155,13 +155,13 @@ final class GroupSimulation {
         host.metadata();
     }
 
-    private void takeOver() {
-        takeovers++;
+    private void failOver() {
+        failovers++;
         host.crash();
         world.after(world.between(1, 3_000), host::start);
     }
 
-    private void makePeace() {
+    private void stopFaults() {
         world.trace("peace");
         world.faults = false;
         members.forEach(SimMember::wake);
@@ -174,12 +174,12 @@ final class GroupSimulation {
         }
     }
 
-    private boolean isAtRest() {
-        return restlessness().isEmpty();
+    private boolean hasConverged() {
+        return divergence().isEmpty();
     }
 
     /** What is not as it must be; empty at rest. */
-    private String restlessness() {
+    private String divergence() {
         Set<Integer> owned = new TreeSet<>();
         Set<Integer> generations = new TreeSet<>();
         for (SimMember member : members) {
@@ -214,7 +214,7 @@ final class GroupSimulation {
         return offsets.acknowledgements();
     }
 
-    int takeovers() {
-        return takeovers;
+    int failovers() {
+        return failovers;
     }
 }

@@ -13,16 +13,16 @@ class GroupSimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyPromiseIsKeptAndEveryGroupComesToRest(Kind kind) {
+    void everyInvariantHoldsAndEveryGroupConverges(Kind kind) {
         Long only = Long.getLong("group.seed");
         long first = only != null ? only : Long.getLong("odradek.firstSeed", 1);
         int seeds = only != null ? 1 : SEEDS;
         int acknowledgements = 0;
-        int takeovers = 0;
+        int failovers = 0;
         for (long seed = first; seed < first + seeds; seed++) {
             GroupSimulation simulation = run(seed, kind);
             acknowledgements += simulation.acknowledgements();
-            takeovers += simulation.takeovers();
+            failovers += simulation.failovers();
         }
         System.out.println("group simulation "
                 + kind
@@ -33,17 +33,17 @@ class GroupSimulationTest {
                 + ", "
                 + acknowledgements
                 + " offsets acknowledged, "
-                + takeovers
+                + failovers
                 + " takeovers");
         if (only == null) {
             assertTrue(acknowledgements > 50 * seeds, "too few offsets: " + acknowledgements);
-            assertTrue(takeovers > seeds, "too few takeovers: " + takeovers);
+            assertTrue(failovers > seeds, "too few takeovers: " + failovers);
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void sameSeedTellsTheSameStory(Kind kind) {
+    void sameSeedProducesTheSameRun(Kind kind) {
         for (long seed = 1; seed <= 5; seed++) {
             assertEquals(
                     run(seed, kind).world().digest(), run(seed, kind).world().digest(), "seed " + seed);

@@ -34,7 +34,7 @@ final class SimClassicMember extends SimMember {
     private static final int REBALANCE_MS = 20_000;
     private static final int HEARTBEAT_MS = 3_000;
     private static final int COMMIT_MS = 2_000;
-    private static final int PATIENCE_MS = 5_000;
+    private static final int REQUEST_TIMEOUT_MS = 5_000;
 
     private enum Phase {
         UNJOINED,
@@ -60,7 +60,7 @@ final class SimClassicMember extends SimMember {
     private long attemptEndsMs;
     private long retryAtMs;
     private long heartbeatAtMs;
-    private long heardMs;
+    private long lastResponseMs;
     private long commitAtMs;
     private long busyUntilMs;
 
@@ -76,17 +76,17 @@ final class SimClassicMember extends SimMember {
     }
 
     @Override
-    void born() {
+    void onStart() {
         memberId = "";
-        giveUp(0);
+        resetMembership(0);
     }
 
-    private void giveUp(long backoffMs) {
+    private void resetMembership(long backoffMs) {
         phase = Phase.UNJOINED;
         generation = -1;
         leads = false;
         owned.clear();
-        offsets.forget();
+        offsets.reset();
         attempt++;
         retryAtMs = world.nowMs() + backoffMs;
     }
@@ -99,18 +99,18 @@ final class SimClassicMember extends SimMember {
                     join();
                 }
             }
-            case JOINING -> giveUpAfterAttempt();
+            case JOINING -> resetIfTimedOut();
             case SYNCING -> {
                 heartbeatIfDue();
-                giveUpAfterAttempt();
+                resetIfTimedOut();
             }
             case STABLE -> work();
         }
     }
 
-    private void giveUpAfterAttempt() {
+    private void resetIfTimedOut() {
         if (world.nowMs() >= attemptEndsMs) {
-            giveUp(0);
+            resetMembership(0);
         }
     }
 
@@ -122,11 +122,11 @@ final class SimClassicMember extends SimMember {
     }
 
     private void work() {
-        if (world.nowMs() - heardMs > SESSION_MS || (leads && partitionsAssigned != world.partitions())) {
-            giveUp(0);
+        if (world.nowMs() - lastResponseMs > SESSION_MS || (leads && partitionsAssigned != world.partitions())) {
+            resetMembership(0);
             return;
         }
-        offsets.advance(owned, signature());
+        offsets.advance(owned, committer());
         heartbeatIfDue();
         if (world.nowMs() >= commitAtMs) {
             commitAtMs = world.nowMs() + COMMIT_MS;
@@ -134,14 +134,14 @@ final class SimClassicMember extends SimMember {
         }
     }
 
-    private SimOffsets.Signature signature() {
-        return new SimOffsets.Signature(memberId, instanceId, generation);
+    private SimOffsets.Committer committer() {
+        return new SimOffsets.Committer(memberId, instanceId, generation);
     }
 
     private void join() {
         phase = Phase.JOINING;
-        attemptEndsMs = world.nowMs() + REBALANCE_MS + PATIENCE_MS;
-        long own = ++attempt;
+        attemptEndsMs = world.nowMs() + REBALANCE_MS + REQUEST_TIMEOUT_MS;
+        long attemptId = ++attempt;
         JoinGroupRequest request = JoinGroupRequest.builder()
                 .groupId(group.id())
                 .memberId(memberId)
@@ -153,16 +153,16 @@ final class SimClassicMember extends SimMember {
                         new JoinGroupRequestProtocol("range", subscription()),
                         new JoinGroupRequestProtocol("other", subscription())))
                 .build();
-        int life = life();
+        int incarnation = incarnation();
         group.net()
                 .<JoinGroupResponse>call(
                         name,
                         joinVersion,
                         (to, from, reply, now, out) -> to.joinGroup(from, request, reply, now, out),
                         _ -> {},
-                        answer -> whenAwake(life, () -> {
-                            if (attempt == own) {
-                                joined(answer);
+                        response -> whenAwake(incarnation, () -> {
+                            if (attempt == attemptId) {
+                                joined(response);
                             }
                         }));
     }
@@ -177,23 +177,23 @@ final class SimClassicMember extends SimMember {
         return bytes.flip();
     }
 
-    private void joined(JoinGroupResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    private void joined(JoinGroupResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
-                memberId = answer.memberId();
-                generation = answer.generationId();
-                leads = answer.leader().equals(memberId);
+                memberId = response.memberId();
+                generation = response.generationId();
+                leads = response.leader().equals(memberId);
                 partitionsAssigned = world.partitions();
                 world.trace(name + " is in generation " + generation + (leads ? ", leads" : ""));
-                sync(leads && !answer.skipAssignment() ? assign(answer.members()) : List.of());
+                sync(leads && !response.skipAssignment() ? assign(response.members()) : List.of());
             }
             case MEMBER_ID_REQUIRED -> {
-                memberId = answer.memberId();
-                giveUp(0);
+                memberId = response.memberId();
+                resetMembership(0);
                 join();
             }
-            default -> refused(error);
+            default -> onError(error);
         }
     }
 
@@ -233,9 +233,9 @@ final class SimClassicMember extends SimMember {
 
     private void sync(List<SyncGroupRequestAssignment> assignments) {
         phase = Phase.SYNCING;
-        attemptEndsMs = world.nowMs() + world.between(PATIENCE_MS, REBALANCE_MS + PATIENCE_MS);
+        attemptEndsMs = world.nowMs() + world.between(REQUEST_TIMEOUT_MS, REBALANCE_MS + REQUEST_TIMEOUT_MS);
         heartbeatAtMs = world.nowMs() + HEARTBEAT_MS;
-        long own = ++attempt;
+        long attemptId = ++attempt;
         SyncGroupRequest request = SyncGroupRequest.builder()
                 .groupId(group.id())
                 .memberId(memberId)
@@ -243,38 +243,38 @@ final class SimClassicMember extends SimMember {
                 .generationId(generation)
                 .assignments(assignments)
                 .build();
-        int life = life();
+        int incarnation = incarnation();
         group.net()
                 .<SyncGroupResponse>call(
                         name,
                         instanceId == null ? 0 : 3,
                         (to, from, reply, now, out) -> to.syncGroup(from, request, reply, now, out),
-                        answer -> {
-                            ClassicOwners owners = group.classicOwners();
-                            if (owners != null && answer.errorCode() == 0) {
-                                owners.given(
+                        response -> {
+                            ClassicOwnershipChecker owners = group.classicOwners();
+                            if (owners != null && response.errorCode() == 0) {
+                                owners.assigned(
                                         request.generationId(),
                                         request.memberId(),
                                         instanceId,
-                                        read(answer.assignment()));
+                                        read(response.assignment()));
                             }
                         },
-                        answer -> whenAwake(life, () -> {
-                            if (attempt == own) {
-                                synced(answer);
+                        response -> whenAwake(incarnation, () -> {
+                            if (attempt == attemptId) {
+                                synced(response);
                             }
                         }));
     }
 
-    private void synced(SyncGroupResponse answer) {
-        if (answer.errorCode() != 0) {
-            refused(ErrorCode.forCode(answer.errorCode()));
+    private void synced(SyncGroupResponse response) {
+        if (response.errorCode() != 0) {
+            onError(ErrorCode.forCode(response.errorCode()));
             return;
         }
         phase = Phase.STABLE;
         attempt++;
-        owned.addAll(read(answer.assignment()));
-        heardMs = world.nowMs();
+        owned.addAll(read(response.assignment()));
+        lastResponseMs = world.nowMs();
         heartbeatAtMs = world.nowMs() + HEARTBEAT_MS;
         commitAtMs = world.nowMs() + COMMIT_MS;
         world.trace(name + " owns " + owned + " in generation " + generation);
@@ -287,64 +287,64 @@ final class SimClassicMember extends SimMember {
                 .groupInstanceId(instanceId)
                 .generationId(generation)
                 .build();
-        int asked = generation;
-        int life = life();
+        int sentGeneration = generation;
+        int incarnation = incarnation();
         group.net()
                 .<HeartbeatResponse>call(
                         name,
                         instanceId == null ? 0 : 3,
                         (to, from, reply, now, out) -> to.heartbeat(from, request, reply, now, out),
                         _ -> {},
-                        answer -> whenAwake(life, () -> {
-                            if (generation == asked) {
-                                heard(ErrorCode.forCode(answer.errorCode()));
+                        response -> whenAwake(incarnation, () -> {
+                            if (generation == sentGeneration) {
+                                onHeartbeatResult(ErrorCode.forCode(response.errorCode()));
                             }
                         }));
     }
 
     private void commit() {
-        SimOffsets.Signature signature = signature();
+        SimOffsets.Committer committer = committer();
         offsets.commit(
-                signature,
+                committer,
                 partition -> {
-                    ClassicOwners owners = group.classicOwners();
+                    ClassicOwnershipChecker owners = group.classicOwners();
                     if (owners != null) {
-                        owners.committed(signature.generationOrEpoch(), signature.memberId(), instanceId, partition);
+                        owners.committed(committer.generationOrEpoch(), committer.memberId(), instanceId, partition);
                     }
                 },
                 error -> {
-                    if (phase == Phase.STABLE && generation == signature.generationOrEpoch()) {
-                        heard(error);
+                    if (phase == Phase.STABLE && generation == committer.generationOrEpoch()) {
+                        onHeartbeatResult(error);
                     }
                 });
     }
 
-    private void heard(ErrorCode error) {
+    private void onHeartbeatResult(ErrorCode error) {
         if (error == ErrorCode.NONE) {
-            heardMs = world.nowMs();
+            lastResponseMs = world.nowMs();
         } else {
-            refused(error);
+            onError(error);
         }
     }
 
-    private void refused(ErrorCode error) {
+    private void onError(ErrorCode error) {
         world.trace(name + " is refused: " + error);
         switch (error) {
             case REBALANCE_IN_PROGRESS, ILLEGAL_GENERATION -> {
                 if (phase == Phase.STABLE && error == ErrorCode.REBALANCE_IN_PROGRESS) {
                     if (isBusy()) {
-                        heardMs = world.nowMs();
+                        lastResponseMs = world.nowMs();
                         return;
                     }
                 }
-                giveUp(0);
+                resetMembership(0);
                 if (world.chance(0.8)) {
                     join();
                 }
             }
             case UNKNOWN_MEMBER_ID -> {
                 memberId = "";
-                giveUp(100);
+                resetMembership(100);
             }
             case FENCED_INSTANCE_ID -> fenced();
             default -> throw new Violation(name + " did nothing to deserve " + error);
@@ -396,7 +396,7 @@ final class SimClassicMember extends SimMember {
     }
 
     @Override
-    boolean isIn(Recognised recognised) {
-        return recognised.classic(memberId, generation) || recognised.consumer(memberId);
+    boolean isIn(OwnershipChecker ownership) {
+        return ownership.classic(memberId, generation) || ownership.consumer(memberId);
     }
 }

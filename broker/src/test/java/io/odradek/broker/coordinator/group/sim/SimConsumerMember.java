@@ -18,9 +18,9 @@ final class SimConsumerMember extends SimMember {
     private static final int REBALANCE_MS = 20_000;
     private static final int HEARTBEAT_MS = 2_000;
     private static final int COMMIT_MS = 2_000;
-    private static final int PATIENCE_MS = 3_000;
-    private static final int LEFT = -1;
-    private static final int AWAY = -2;
+    private static final int REQUEST_TIMEOUT_MS = 3_000;
+    private static final int LEAVE_EPOCH = -1;
+    private static final int LEAVE_STATIC_EPOCH = -2;
 
     private final SimGroup group;
     private final @Nullable String instanceId;
@@ -30,8 +30,8 @@ final class SimConsumerMember extends SimMember {
     private @Nullable Set<Integer> assigned;
     private String memberId = "";
     private int epoch;
-    private boolean mustSay;
-    private boolean mustSayAll;
+    private boolean mustSendOwned;
+    private boolean mustSendAll;
     private long revokesAtMs;
     private long heartbeatAtMs;
     private long commitAtMs;
@@ -51,18 +51,18 @@ final class SimConsumerMember extends SimMember {
     }
 
     @Override
-    void born() {
+    void onStart() {
         memberId = version == 0 ? "" : new UUID(world.random.nextLong(), world.random.nextLong()).toString();
-        giveUp(0);
+        resetMembership(0);
     }
 
-    private void giveUp(long backoffMs) {
+    private void resetMembership(long backoffMs) {
         epoch = 0;
         owned.clear();
-        offsets.forget();
+        offsets.reset();
         assigned = null;
         attempt = 0;
-        mustSayAll = true;
+        mustSendAll = true;
         heartbeatAtMs = world.nowMs() + backoffMs;
     }
 
@@ -70,17 +70,17 @@ final class SimConsumerMember extends SimMember {
     void tick() {
         if (attempt != 0 && world.nowMs() >= attemptEndsMs) {
             attempt = 0;
-            mustSayAll = true;
+            mustSendAll = true;
         }
         if (epoch > 0) {
             reconcile();
-            offsets.advance(owned, signature());
+            offsets.advance(owned, committer());
             if (world.nowMs() >= commitAtMs) {
                 commitAtMs = world.nowMs() + COMMIT_MS;
                 commit();
             }
         }
-        if (attempt == 0 && (mustSay || world.nowMs() >= heartbeatAtMs)) {
+        if (attempt == 0 && (mustSendOwned || world.nowMs() >= heartbeatAtMs)) {
             heartbeat();
         }
     }
@@ -102,26 +102,26 @@ final class SimConsumerMember extends SimMember {
             for (int partition : Set.copyOf(owned)) {
                 if (!target.contains(partition)) {
                     owned.remove(partition);
-                    offsets.forget(partition);
+                    offsets.reset(partition);
                 }
             }
         }
         revokesAtMs = 0;
         owned.addAll(target);
-        mustSay = true;
+        mustSendOwned = true;
         world.trace(name + " owns " + owned + " at epoch " + epoch);
     }
 
-    private SimOffsets.Signature signature() {
-        return new SimOffsets.Signature(memberId, instanceId, epoch);
+    private SimOffsets.Committer committer() {
+        return new SimOffsets.Committer(memberId, instanceId, epoch);
     }
 
     private void commit() {
-        offsets.commit(signature(), _ -> {}, _ -> {});
+        offsets.commit(committer(), _ -> {}, _ -> {});
     }
 
     private void heartbeat() {
-        boolean all = mustSayAll || epoch == 0;
+        boolean all = mustSendAll || epoch == 0;
         ConsumerGroupHeartbeatRequest.Builder request = ConsumerGroupHeartbeatRequest.builder()
                 .groupId(group.id())
                 .memberId(memberId)
@@ -130,48 +130,48 @@ final class SimConsumerMember extends SimMember {
         if (all) {
             request.rebalanceTimeoutMs(REBALANCE_MS).subscribedTopicNames(List.of(SimWorld.TOPIC));
         }
-        if (all || mustSay) {
+        if (all || mustSendOwned) {
             request.topicPartitions(
                     owned.isEmpty()
                             ? List.of()
                             : List.of(new ConsumerGroupHeartbeatRequest.TopicPartitions(
                                     SimWorld.TOPIC_ID, List.copyOf(owned))));
         }
-        mustSay = false;
-        mustSayAll = false;
+        mustSendOwned = false;
+        mustSendAll = false;
         heartbeatAtMs = world.nowMs() + HEARTBEAT_MS;
-        attemptEndsMs = world.nowMs() + PATIENCE_MS;
+        attemptEndsMs = world.nowMs() + REQUEST_TIMEOUT_MS;
         attempt = ++attempts;
         long own = attempt;
-        send(request.build(), answer -> {
+        send(request.build(), response -> {
             if (attempt == own) {
                 attempt = 0;
-                heard(answer);
+                onResponse(response);
             }
         });
     }
 
     private void send(ConsumerGroupHeartbeatRequest request, Consumer<ConsumerGroupHeartbeatResponse> arrived) {
-        int life = life();
+        int incarnation = incarnation();
         group.net()
                 .<ConsumerGroupHeartbeatResponse>call(
                         name,
                         version,
                         (to, from, reply, now, out) -> to.consumerGroupHeartbeat(from, request, reply, now, out),
                         _ -> {},
-                        answer -> whenAwake(life, () -> arrived.accept(answer)));
+                        response -> whenAwake(incarnation, () -> arrived.accept(response)));
     }
 
-    private void heard(ConsumerGroupHeartbeatResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    private void onResponse(ConsumerGroupHeartbeatResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
-                String own = answer.memberId();
+                String own = response.memberId();
                 if (own != null) {
                     memberId = own;
                 }
-                epoch = answer.memberEpoch();
-                var assignment = answer.assignment();
+                epoch = response.memberEpoch();
+                var assignment = response.assignment();
                 if (assignment != null) {
                     Set<Integer> fresh = new TreeSet<>();
                     assignment.topicPartitions().forEach(t -> fresh.addAll(t.partitions()));
@@ -181,12 +181,12 @@ final class SimConsumerMember extends SimMember {
             }
             case FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID -> {
                 world.trace(name + " is fenced: " + error);
-                giveUp(0);
+                resetMembership(0);
             }
-            case UNRELEASED_INSTANCE_ID -> giveUp(1_000);
+            case UNRELEASED_INSTANCE_ID -> resetMembership(1_000);
             case FENCED_INSTANCE_ID -> fenced();
-            case GROUP_ID_NOT_FOUND -> giveUp(500);
-            default -> throw new Violation(name + " did nothing to deserve " + error + answer.errorMessage());
+            case GROUP_ID_NOT_FOUND -> resetMembership(500);
+            default -> throw new Violation(name + " did nothing to deserve " + error + response.errorMessage());
         }
     }
 
@@ -198,7 +198,7 @@ final class SimConsumerMember extends SimMember {
                     ConsumerGroupHeartbeatRequest.builder()
                             .groupId(group.id())
                             .memberId(memberId)
-                            .memberEpoch(comesBack ? AWAY : LEFT)
+                            .memberEpoch(comesBack ? LEAVE_STATIC_EPOCH : LEAVE_EPOCH)
                             .instanceId(instanceId)
                             .build(),
                     _ -> {});
@@ -217,7 +217,7 @@ final class SimConsumerMember extends SimMember {
     }
 
     @Override
-    boolean isIn(Recognised recognised) {
-        return epoch > 0 && recognised.consumer(memberId);
+    boolean isIn(OwnershipChecker ownership) {
+        return epoch > 0 && ownership.consumer(memberId);
     }
 }

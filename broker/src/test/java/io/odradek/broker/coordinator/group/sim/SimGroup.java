@@ -8,4 +8,4 @@ import org.jspecify.annotations.Nullable;
  * @param classicOwners null unless all members speak the classic protocol
  */
 record SimGroup(
-        String id, SimWorld world, SimNet net, @Nullable ClassicOwners classicOwners, CommittedOffsets offsets) {}
+        String id, SimWorld world, SimNet net, @Nullable ClassicOwnershipChecker classicOwners, CommittedOffsetChecker offsets) {}

@@ -4,8 +4,8 @@ import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.shared.GroupSettings;
 import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.runtime.Effects;
-import io.odradek.broker.coordinator.runtime.Now;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
@@ -28,12 +28,12 @@ final class SimHost {
 
     /** A request, as it stands before the coordinator. */
     interface Request<R> {
-        void go(GroupRequests to, RequestOrigin from, ReplyTo<R> reply, Now now, Effects out);
+        void run(GroupRequests to, RequestOrigin from, ReplyTo<R> reply, StepTime now, CoordinatorEffects out);
     }
 
-    private record Reply<R>(ReplyTo<R> to, R answer) {
+    private record Reply<R>(ReplyTo<R> to, R response) {
         void send() {
-            to.send(answer);
+            to.send(response);
         }
     }
 
@@ -68,26 +68,26 @@ final class SimHost {
         return term;
     }
 
-    private Now now() {
-        return new Now(clockMs + world.nowMs(), WALL_MS + world.nowMs());
+    private StepTime now() {
+        return new StepTime(clockMs + world.nowMs(), WALL_MS + world.nowMs());
     }
 
-    <R> void ask(RequestOrigin from, ReplyTo<R> reply, Request<R> request) {
-        step((to, out) -> request.go(to, from, reply, now(), out));
+    <R> void submit(RequestOrigin from, ReplyTo<R> reply, Request<R> request) {
+        step((to, out) -> request.run(to, from, reply, now(), out));
     }
 
-    private interface Doing {
-        void go(GroupCoordinator coordinator, Effects out);
+    private interface Action {
+        void run(GroupCoordinator coordinator, CoordinatorEffects out);
     }
 
-    private void step(Doing doing) {
+    private void step(Action action) {
         GroupCoordinator current = coordinator;
         if (current == null) {
             return;
         }
         int before = log.size();
         List<Reply<?>> replies = new ArrayList<>();
-        doing.go(current, new Effects() {
+        action.run(current, new CoordinatorEffects() {
             @Override
             public void append(CoordinatorRecord record) {
                 log.add(CoordinatorRecord.readGroup(record.keyBytes(), record.valueBytes())
@@ -95,8 +95,8 @@ final class SimHost {
             }
 
             @Override
-            public <R> void reply(ReplyTo<R> to, R answer) {
-                replies.add(new Reply<>(to, answer));
+            public <R> void reply(ReplyTo<R> to, R response) {
+                replies.add(new Reply<>(to, response));
             }
         });
         Step step = new Step(log.size(), replies);

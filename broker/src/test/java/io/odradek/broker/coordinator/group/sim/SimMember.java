@@ -10,7 +10,7 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
     protected final SimWorld world;
     protected final String name;
     private boolean up;
-    private int life;
+    private int incarnation;
     private long stalledUntilMs;
 
     SimMember(SimWorld world, String name) {
@@ -24,17 +24,17 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
 
     final void start() {
         up = true;
-        life++;
+        incarnation++;
         world.trace(name + " starts");
-        born();
-        tickLater(life);
+        onStart();
+        tickLater(incarnation);
     }
 
     /** It is gone without a word. */
     final void crash() {
         world.trace(name + " crashes");
         up = false;
-        life++;
+        incarnation++;
     }
 
     /** Another has its instance id: that ends it. In peace somebody starts it again. */
@@ -57,7 +57,7 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
 
     private void tickLater(int started) {
         world.after(world.between(200, 600), () -> {
-            if (up && started == life) {
+            if (up && started == incarnation) {
                 if (world.nowMs() >= stalledUntilMs) {
                     tick();
                 }
@@ -67,12 +67,12 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
     }
 
     /** To be called when a request is sent: what comes back concerns this life alone. */
-    final int life() {
-        return life;
+    final int incarnation() {
+        return incarnation;
     }
 
     final void whenAwake(int started, Runnable action) {
-        if (!up || started != life) {
+        if (!up || started != incarnation) {
             return;
         }
         long wait = stalledUntilMs - world.nowMs();
@@ -84,7 +84,7 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
     }
 
     /** Begins a life with nothing but what is configured. */
-    abstract void born();
+    abstract void onStart();
 
     abstract void tick();
 
@@ -98,5 +98,5 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
     abstract Set<Integer> owned();
 
     /** Whether the group, as the log has it, knows this member as it is. */
-    abstract boolean isIn(Recognised recognised);
+    abstract boolean isIn(OwnershipChecker ownership);
 }

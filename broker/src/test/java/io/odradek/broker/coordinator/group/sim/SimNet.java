@@ -18,13 +18,13 @@ import java.util.function.Consumer;
 final class SimNet {
     private final SimWorld world;
     private final SimHost host;
-    private final boolean leavesBehind;
+    private final boolean deliversStale;
     private final Map<String, Long> lastArrivalMs = new HashMap<>();
 
-    SimNet(SimWorld world, SimHost host, boolean leavesBehind) {
+    SimNet(SimWorld world, SimHost host, boolean deliversStale) {
         this.world = world;
         this.host = host;
-        this.leavesBehind = leavesBehind;
+        this.deliversStale = deliversStale;
     }
 
     /**
@@ -35,7 +35,7 @@ final class SimNet {
         if (world.faults && world.chance(0.03)) {
             return;
         }
-        if (world.faults && leavesBehind && world.chance(0.03)) {
+        if (world.faults && deliversStale && world.chance(0.03)) {
             world.after(world.between(1, 8_000), () -> arrive(member, version, request, sent, arrived));
             if (world.chance(0.5)) {
                 return;
@@ -59,30 +59,30 @@ final class SimNet {
 
     private <R> void arrive(
             String member, int version, SimHost.Request<R> request, Consumer<R> sent, Consumer<R> arrived) {
-        host.ask(
+        host.submit(
                 new RequestOrigin((short) version, member, "/10.0.0.1"),
                 new ReplyTo<R>() {
-                    private boolean answered;
+                    private boolean responded;
 
                     @Override
-                    public void send(R answer) {
-                        if (answered) {
-                            throw new AssertionError("answered twice: " + answer);
+                    public void send(R response) {
+                        if (responded) {
+                            throw new AssertionError("answered twice: " + response);
                         }
-                        answered = true;
-                        if (answer instanceof Message message) {
+                        responded = true;
+                        if (response instanceof Message message) {
                             short v = (short) version;
                             message.write(new WireWriter(ByteBuffer.allocate(message.size(v))), v);
                         }
-                        sent.accept(answer);
+                        sent.accept(response);
                         if (!world.faults || !world.chance(0.03)) {
-                            world.after(delay(), () -> arrived.accept(answer));
+                            world.after(delay(), () -> arrived.accept(response));
                         }
                     }
 
                     @Override
-                    public void fail(ErrorCode why) {
-                        throw new AssertionError("only the shell fails: " + why);
+                    public void fail(ErrorCode error) {
+                        throw new AssertionError("only the shell fails: " + error);
                     }
                 },
                 request);

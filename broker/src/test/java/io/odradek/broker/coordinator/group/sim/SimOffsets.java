@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** A member's part in offsets, whatever its protocol: reads where to begin, goes on, commits. */
 final class SimOffsets {
     /** How a commit is signed. */
-    record Signature(String memberId, @Nullable String instanceId, int generationOrEpoch) {
-        String who() {
+    record Committer(String memberId, @Nullable String instanceId, int generationOrEpoch) {
+        String id() {
             return instanceId == null ? memberId : instanceId;
         }
     }
@@ -32,7 +32,7 @@ final class SimOffsets {
     private final SimMember member;
     private final String name;
     private final TreeMap<Integer, Long> positions = new TreeMap<>();
-    private boolean asked;
+    private boolean fetchSent;
     private int round;
 
     SimOffsets(SimGroup group, SimMember member, String name) {
@@ -42,19 +42,19 @@ final class SimOffsets {
     }
 
     /** Answers that are under way concern what was owned before. */
-    void forget() {
+    void reset() {
         positions.clear();
-        asked = false;
+        fetchSent = false;
         round++;
     }
 
-    void forget(int partition) {
+    void reset(int partition) {
         positions.remove(partition);
         round++;
     }
 
     /** Reads a little further in what it owns, and finds out where to begin in what is new. */
-    void advance(Iterable<Integer> owned, Signature signature) {
+    void advance(Iterable<Integer> owned, Committer committer) {
         List<Integer> unknown = new ArrayList<>();
         for (int partition : owned) {
             if (positions.containsKey(partition)) {
@@ -63,34 +63,34 @@ final class SimOffsets {
                 unknown.add(partition);
             }
         }
-        if (!unknown.isEmpty() && (!asked || group.world().chance(0.1))) {
-            asked = true;
-            fetch(unknown, signature);
+        if (!unknown.isEmpty() && (!fetchSent || group.world().chance(0.1))) {
+            fetchSent = true;
+            fetch(unknown, committer);
         }
     }
 
-    private void fetch(List<Integer> partitions, Signature signature) {
+    private void fetch(List<Integer> partitions, Committer committer) {
         OffsetFetchRequestGroup request = OffsetFetchRequestGroup.builder()
                 .groupId(group.id())
-                .memberId(signature.memberId())
-                .memberEpoch(signature.generationOrEpoch())
+                .memberId(committer.memberId())
+                .memberEpoch(committer.generationOrEpoch())
                 .topics(List.of(new OffsetFetchRequestTopics(SimWorld.TOPIC, Limits.ZERO_UUID, partitions)))
                 .build();
-        Map<Integer, Integer> promised = new HashMap<>();
-        partitions.forEach(p -> promised.put(p, group.offsets().promised(p)));
-        int askedIn = round;
-        int life = member.life();
+        Map<Integer, Integer> acknowledged = new HashMap<>();
+        partitions.forEach(p -> acknowledged.put(p, group.offsets().acknowledgedIndex(p)));
+        int sentInRound = round;
+        int incarnation = member.incarnation();
         group.net()
                 .<OffsetFetchResponseGroup>call(
                         name,
                         9,
                         (to, from, reply, now, out) -> to.offsetFetch(from, request, true, reply, now, out),
-                        answer -> read(
-                                answer, (p, offset) -> group.offsets().read(p, offset, promised.getOrDefault(p, -1))),
-                        answer -> member.whenAwake(life, () -> {
-                            asked = false;
-                            if (round == askedIn) {
-                                read(answer, this::begin);
+                        response -> read(
+                                response, (p, offset) -> group.offsets().read(p, offset, acknowledged.getOrDefault(p, -1))),
+                        response -> member.whenAwake(incarnation, () -> {
+                            fetchSent = false;
+                            if (round == sentInRound) {
+                                read(response, this::begin);
                             }
                         }));
     }
@@ -101,9 +101,9 @@ final class SimOffsets {
         }
     }
 
-    private static void read(OffsetFetchResponseGroup answer, BiConsumer<Integer, Long> partition) {
-        if (answer.errorCode() == ErrorCode.NONE.code()) {
-            for (OffsetFetchResponsePartitions read : answer.topics().getFirst().partitions()) {
+    private static void read(OffsetFetchResponseGroup response, BiConsumer<Integer, Long> partition) {
+        if (response.errorCode() == ErrorCode.NONE.code()) {
+            for (OffsetFetchResponsePartitions read : response.topics().getFirst().partitions()) {
                 partition.accept(read.partitionIndex(), read.committedOffset());
             }
         }
@@ -112,27 +112,27 @@ final class SimOffsets {
     /**
      * @param accepted sees which partitions were committed when the coordinator says so
      */
-    void commit(Signature signature, Consumer<Integer> accepted, Consumer<ErrorCode> arrived) {
+    void commit(Committer committer, Consumer<Integer> accepted, Consumer<ErrorCode> arrived) {
         if (positions.isEmpty()) {
             return;
         }
         Map<Integer, Long> committing = new TreeMap<>(positions);
         OffsetCommitRequest request = OffsetCommitRequest.builder()
                 .groupId(group.id())
-                .memberId(signature.memberId())
-                .groupInstanceId(signature.instanceId())
-                .generationIdOrMemberEpoch(signature.generationOrEpoch())
+                .memberId(committer.memberId())
+                .groupInstanceId(committer.instanceId())
+                .generationIdOrMemberEpoch(committer.generationOrEpoch())
                 .topics(List.of(new OffsetCommitRequestTopic(
-                        SimWorld.TOPIC, SimWorld.TOPIC_ID, partitions(committing, signature))))
+                        SimWorld.TOPIC, SimWorld.TOPIC_ID, partitions(committing, committer))))
                 .build();
-        int life = member.life();
+        int incarnation = member.incarnation();
         group.net()
                 .<OffsetCommitResponse>call(
                         name,
                         9,
                         (to, from, reply, now, out) -> to.offsetCommit(from, request, reply, now, out),
-                        answer -> {
-                            if (error(answer) == ErrorCode.NONE) {
+                        response -> {
+                            if (error(response) == ErrorCode.NONE) {
                                 group.world().trace(name + " committed " + committing);
                                 committing.forEach((p, offset) -> {
                                     accepted.accept(p);
@@ -140,21 +140,21 @@ final class SimOffsets {
                                 });
                             }
                         },
-                        answer -> member.whenAwake(life, () -> arrived.accept(error(answer))));
+                        response -> member.whenAwake(incarnation, () -> arrived.accept(error(response))));
     }
 
-    private static List<OffsetCommitRequestPartition> partitions(Map<Integer, Long> offsets, Signature signature) {
+    private static List<OffsetCommitRequestPartition> partitions(Map<Integer, Long> offsets, Committer committer) {
         List<OffsetCommitRequestPartition> partitions = new ArrayList<>();
         offsets.forEach((partition, offset) -> partitions.add(OffsetCommitRequestPartition.builder()
                 .partitionIndex(partition)
                 .committedOffset(offset)
-                .committedMetadata(CommittedOffsets.signed(signature.who(), signature.generationOrEpoch()))
+                .committedMetadata(CommittedOffsetChecker.commitMetadata(committer.id(), committer.generationOrEpoch()))
                 .build()));
         return partitions;
     }
 
-    private static ErrorCode error(OffsetCommitResponse answer) {
+    private static ErrorCode error(OffsetCommitResponse response) {
         return ErrorCode.forCode(
-                answer.topics().getFirst().partitions().getFirst().errorCode());
+                response.topics().getFirst().partitions().getFirst().errorCode());
     }
 }

@@ -62,8 +62,8 @@ final class SimWorld {
     }
 
     /** Between the two, both included. */
-    int between(int least, int most) {
-        return least + random.nextInt(most - least + 1);
+    int between(int min, int max) {
+        return min + random.nextInt(max - min + 1);
     }
 
     boolean chance(double probability) {

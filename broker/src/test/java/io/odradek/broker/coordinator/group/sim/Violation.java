@@ -11,9 +11,9 @@ final class Violation extends AssertionError {
         super(message);
     }
 
-    static void unless(boolean kept, String broken) {
-        if (!kept) {
-            throw new Violation(broken);
+    static void unless(boolean condition, String message) {
+        if (!condition) {
+            throw new Violation(message);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.sim.mixed.client;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.sim.check.ClusterChecker.Violation;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.mixed.model.AccessChecker.Access;
 import io.odradek.sim.mixed.model.Feature;
 import io.odradek.sim.mixed.model.FetchedRecords;
@@ -152,7 +152,7 @@ final class ConsumerFetcher {
     }
 
     private void resetPosition(PartitionKey key, long from) {
-        Address address = checkers.model().address(key);
+        SimPartition address = checkers.model().address(key);
         var partition = ListOffsetsRequest.ListOffsetsPartition.builder()
                 .partitionIndex(key.partition())
                 .timestamp(EARLIEST)

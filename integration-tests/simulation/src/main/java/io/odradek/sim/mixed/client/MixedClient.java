@@ -2,7 +2,7 @@ package io.odradek.sim.mixed.client;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.sim.check.ClusterChecker.Violation;
-import io.odradek.sim.client.Coordination;
+import io.odradek.sim.client.CoordinatorClient;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.mixed.model.RoundTrip;
 import io.odradek.wire.api.ErrorCode;
@@ -108,12 +108,12 @@ public final class MixedClient {
         return process.anyBroker();
     }
 
-    Coordination groupCoordinator(String group) {
-        return new Coordination(process, (byte) 0, group);
+    CoordinatorClient groupCoordinator(String group) {
+        return new CoordinatorClient(process, (byte) 0, group);
     }
 
-    Coordination transactionCoordinator(String transactionalId) {
-        return new Coordination(process, (byte) 1, transactionalId);
+    CoordinatorClient transactionCoordinator(String transactionalId) {
+        return new CoordinatorClient(process, (byte) 1, transactionalId);
     }
 
     /** Sends once. Without a response, {@code failed} runs after a backoff. */
@@ -139,7 +139,7 @@ public final class MixedClient {
 
     /** The same, to a coordinator. Only one request to it may be in flight. */
     <R extends Response> void send(
-            Coordination to,
+            CoordinatorClient to,
             Request request,
             int version,
             Class<R> type,
@@ -147,7 +147,7 @@ public final class MixedClient {
             Runnable failed) {
         long sentMs = nowMs();
         trace(() -> "to its coordinator: v%d %s".formatted(version, request));
-        to.ask(
+        to.request(
                 request,
                 version,
                 COORDINATOR_TIMEOUT_MS,
@@ -173,8 +173,8 @@ public final class MixedClient {
     }
 
     /** The same, and forgets a coordinator that has moved. */
-    boolean succeeded(Coordination from, short code, Response response, ErrorCode... expected) {
-        return !from.mustAskAgain(ErrorCode.forCode(code)) && succeeded(code, response, expected);
+    boolean succeeded(CoordinatorClient from, short code, Response response, ErrorCode... expected) {
+        return !from.shouldRetry(ErrorCode.forCode(code)) && succeeded(code, response, expected);
     }
 
     /** Negative if unknown. */

@@ -3,8 +3,8 @@ package io.odradek.sim.mixed.client;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.Coordination;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.CoordinatorClient;
 import io.odradek.sim.mixed.model.AccessChecker.Access;
 import io.odradek.sim.mixed.model.Feature;
 import io.odradek.sim.mixed.model.MixedCheckers;
@@ -60,12 +60,12 @@ public final class MixedProducer {
     private final MixedCheckers checkers;
     private final MixedPlan plan;
     private final boolean transactional;
-    private final Coordination coordinator;
+    private final CoordinatorClient coordinator;
     private final OffsetClient offsets;
-    private final Map<Address, Integer> sequences = new HashMap<>();
+    private final Map<SimPartition, Integer> sequences = new HashMap<>();
 
     /** The topic id that the current sequence of each partition began with. */
-    private final Map<Address, UUID> sequenceTopics = new HashMap<>();
+    private final Map<SimPartition, UUID> sequenceTopics = new HashMap<>();
 
     private final Map<PartitionKey, Long> lastOffsets = new HashMap<>();
 
@@ -176,7 +176,7 @@ public final class MixedProducer {
     }
 
     private void produce(PartitionKey key, Runnable then) {
-        Address address = checkers.model().address(key);
+        SimPartition address = checkers.model().address(key);
         int count = 1 + client.nextInt(5);
         sequenceTopics.putIfAbsent(address, key.topicId());
         BatchBuilder batch = new BatchBuilder()
@@ -195,7 +195,7 @@ public final class MixedProducer {
         send(key, records, batch.build(), then);
     }
 
-    private SentRecord newRecord(int id, Address address, UUID topicId) {
+    private SentRecord newRecord(int id, SimPartition address, UUID topicId) {
         long nowMs = client.nowMs();
         int key = (int) (nowMs / NEW_KEY_EVERY_MS) + client.nextInt(LIVE_KEYS);
         long deliveryMs = plan.has(Feature.DELAY) && client.oneIn(15) ? nowMs + client.nextInt(5_000) : 0;
@@ -210,7 +210,7 @@ public final class MixedProducer {
             client.backOff(retry);
             return;
         }
-        Address address = records.getFirst().address();
+        SimPartition address = records.getFirst().address();
         var data = new ProduceRequest.PartitionProduceData(key.partition(), new ByteRecords(batch.duplicate()));
         var topic = new ProduceRequest.TopicProduceData(address.topic(), key.topicId(), List.of(data));
         var request = new ProduceRequest(transactional ? client.id() : null, (short) -1, 1_500, List.of(topic));
@@ -254,7 +254,7 @@ public final class MixedProducer {
     }
 
     /** Sequences continue across a re-creation, as in Apache's producer, and the new topic may reject them. */
-    private boolean wasRecreated(Address address, PartitionKey key) {
+    private boolean wasRecreated(SimPartition address, PartitionKey key) {
         return !key.topicId().equals(sequenceTopics.get(address))
                 || checkers.model().latest().topic(key.topicId()).isEmpty();
     }
@@ -376,7 +376,7 @@ public final class MixedProducer {
         };
     }
 
-    private void proceed(Coordination from, short code, Response response, Runnable retry, Runnable then) {
+    private void proceed(CoordinatorClient from, short code, Response response, Runnable retry, Runnable then) {
         if (transactional && NEEDS_NEW_EPOCH.contains(ErrorCode.forCode(code))) {
             client.backOff(this::initialize);
         } else if (client.succeeded(

@@ -1,7 +1,7 @@
 package io.odradek.sim.mixed.client;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.sim.client.Coordination;
+import io.odradek.sim.client.CoordinatorClient;
 import io.odradek.sim.mixed.model.MixedCheckers;
 import io.odradek.sim.mixed.model.ShareDeliveryChecker;
 import io.odradek.wire.api.ErrorCode;
@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class MixedShareConsumer {
     private final MixedClient client;
     private final MixedCheckers checkers;
-    private final Coordination coordinator;
+    private final CoordinatorClient coordinator;
     private final List<Integer> brokers;
     private List<PartitionKey> assigned = List.of();
     private int memberEpoch;

@@ -1,7 +1,7 @@
 package io.odradek.sim.mixed.client;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.sim.client.Coordination;
+import io.odradek.sim.client.CoordinatorClient;
 import io.odradek.sim.mixed.model.AccessChecker.Access;
 import io.odradek.sim.mixed.model.GroupOffsetChecker;
 import io.odradek.sim.mixed.model.MixedCheckers;
@@ -27,7 +27,7 @@ final class OffsetClient {
     private final MixedClient client;
     private final MixedCheckers checkers;
     private final String group;
-    private final Coordination coordinator;
+    private final CoordinatorClient coordinator;
 
     OffsetClient(MixedClient client, MixedCheckers checkers) {
         this.client = client;
@@ -40,7 +40,7 @@ final class OffsetClient {
         return group;
     }
 
-    Coordination coordinator() {
+    CoordinatorClient coordinator() {
         return coordinator;
     }
 

@@ -6,7 +6,7 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.sim.check.ClusterChecker.Violation;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.mixed.model.MixedCheckers;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.AlterPartitionReassignmentsRequest;
@@ -141,7 +141,7 @@ final class TopicOperations {
         }
         long before = 1 + (client.oneIn(6) ? offsets.getLast() : client.pick(offsets));
         var deletion =
-                checkers.logStarts().deleting(new Address(topic.name(), partition.partition()), before, client.nowMs());
+                checkers.logStarts().deleting(new SimPartition(topic.name(), partition.partition()), before, client.nowMs());
         var target = new DeleteRecordsRequest.DeleteRecordsPartition(partition.partition(), before);
         var request = new DeleteRecordsRequest(
                 List.of(new DeleteRecordsRequest.DeleteRecordsTopic(topic.name(), List.of(target))), TIMEOUT_MS);

@@ -6,7 +6,7 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.log.batch.LogRecord;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.mixed.model.FeatureCoverage.TopicState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -132,7 +132,7 @@ public final class ClusterModel {
     }
 
     /** The partition that a request by topic name reached; empty if the name had no single id during the request. */
-    public Optional<PartitionKey> resolve(Address address, RoundTrip trip) {
+    public Optional<PartitionKey> resolve(SimPartition address, RoundTrip trip) {
         List<Optional<UUID>> ids = images(trip).stream()
                 .map(image -> image.topic(address.topic()).map(TopicImage::id))
                 .distinct()
@@ -140,7 +140,7 @@ public final class ClusterModel {
         return ids.size() == 1 ? ids.getFirst().map(id -> new PartitionKey(id, address.partition())) : Optional.empty();
     }
 
-    public Address address(PartitionKey key) {
+    public SimPartition address(PartitionKey key) {
         return partition(key).address;
     }
 

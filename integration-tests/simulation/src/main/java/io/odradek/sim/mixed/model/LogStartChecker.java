@@ -4,7 +4,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.sim.check.ClusterChecker.Violation;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 public final class LogStartChecker {
     /** A DeleteRecords request. It names its topic, so until the response it may apply to any topic of that name. */
     public static final class Deletion {
-        private final Address address;
+        private final SimPartition address;
         private final long offset;
         private final long sentMs;
         private @Nullable PartitionKey target;
         private @Nullable RoundTrip confirmation;
 
-        private Deletion(Address address, long offset, long sentMs) {
+        private Deletion(SimPartition address, long offset, long sentMs) {
             this.address = address;
             this.offset = offset;
             this.sentMs = sentMs;
@@ -40,7 +40,7 @@ public final class LogStartChecker {
         this.removal = new RemovalRules(model);
     }
 
-    public Deletion deleting(Address address, long offset, long nowMs) {
+    public Deletion deleting(SimPartition address, long offset, long nowMs) {
         deletions.add(new Deletion(address, offset, nowMs));
         return deletions.getLast();
     }

@@ -2,7 +2,7 @@ package io.odradek.sim.mixed.model;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.sim.check.ClusterChecker.Violation;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 final class PartitionModel {
     final PartitionKey key;
     final TopicModel topic;
-    final Address address;
+    final SimPartition address;
     final NavigableMap<Long, SentRecord> records = new TreeMap<>();
 
     /** Each new highest log start offset, and when it was first observed. */
@@ -26,7 +26,7 @@ final class PartitionModel {
     PartitionModel(PartitionKey key, TopicModel topic, FeatureCoverage coverage) {
         this.key = key;
         this.topic = topic;
-        this.address = new Address(topic.name, key.partition());
+        this.address = new SimPartition(topic.name, key.partition());
         this.coverage = coverage;
     }
 

@@ -2,9 +2,9 @@ package io.odradek.sim.mixed.model;
 
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
-import io.odradek.sim.client.Address;
-import io.odradek.sim.client.QueuePlan;
-import io.odradek.sim.client.ReadRecords;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.client.RecordDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SentRecord(
         int id,
-        Address address,
+        SimPartition address,
         @Nullable UUID topicId,
         int key,
         boolean tombstone,
@@ -35,13 +35,13 @@ public record SentRecord(
         List<LogRecord.Header> headers = new ArrayList<>();
         headers.add(new LogRecord.Header(ID_HEADER, digits(id)));
         if (deliveryMs > 0) {
-            headers.add(new LogRecord.Header("delivery.time", digits(QueuePlan.BEGIN_MS + deliveryMs)));
+            headers.add(new LogRecord.Header("delivery.time", digits(ShareGroupPlan.BEGIN_MS + deliveryMs)));
         }
-        batch.add(QueuePlan.BEGIN_MS + sentMs, digits(key), value(), headers);
+        batch.add(ShareGroupPlan.BEGIN_MS + sentMs, digits(key), value(), headers);
     }
 
     static int idOf(LogRecord record) {
-        return Integer.parseInt(ReadRecords.headers(record).getOrDefault(ID_HEADER, "-1"));
+        return Integer.parseInt(RecordDecoder.headers(record).getOrDefault(ID_HEADER, "-1"));
     }
 
     boolean hasContentOf(LogRecord record) {

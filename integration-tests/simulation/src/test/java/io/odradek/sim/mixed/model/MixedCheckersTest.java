@@ -14,7 +14,7 @@ import io.odradek.controller.image.TopicImage;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.sim.check.ClusterChecker.Violation;
-import io.odradek.sim.client.Address;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.mixed.model.AccessChecker.Access;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import org.pcollections.TreePVector;
 
 /** Shows each checker of the mixed workload a history that it must refuse. */
 final class MixedCheckersTest {
-    private static final Address ADDRESS = new Address("mixed0", 0);
+    private static final SimPartition ADDRESS = new SimPartition("mixed0", 0);
     private static final PartitionKey KEY = new PartitionKey(new UUID(7, 1), 0);
 
     private final MixedCheckers checkers = MixedCheckers.create(0);
@@ -78,7 +78,7 @@ final class MixedCheckersTest {
         var added = new PartitionKey(KEY.topicId(), 1);
         SentRecord record = checkers.model()
                 .send(id -> new SentRecord(
-                        id, new Address(ADDRESS.topic(), 1), null, 1, false, 10, 0, SentTransaction.none()));
+                        id, new SimPartition(ADDRESS.topic(), 1), null, 1, false, 10, 0, SentTransaction.none()));
         checkers.model().acknowledged(added, 0, List.of(record), 11);
         append(false, SentTransaction.none());
         assertTrue(checkers.shares().undelivered(added, 20).isPresent());

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer.assignor;
 
-import io.odradek.broker.coordinator.group.consumer.assignor.Subscribers.Subscriber;
+import io.odradek.broker.coordinator.group.consumer.assignor.GroupSpec.MemberSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Members stand in a line that outlives restarts: static ones by instance id, then the others by
  * member id.
  */
-public final class RangeAssignor implements Assignor {
-    private static final Comparator<Subscriber> LINE =
-            Comparator.comparing((Subscriber m) -> m.instanceId() == null).thenComparing(RangeAssignor::lineName);
+public final class RangeAssignor implements ConsumerGroupAssignor {
+    private static final Comparator<MemberSpec> MEMBER_ORDER =
+            Comparator.comparing((MemberSpec m) -> m.instanceId() == null).thenComparing(RangeAssignor::sortKey);
 
-    private static String lineName(Subscriber member) {
+    private static String sortKey(MemberSpec member) {
         @Nullable String instanceId = member.instanceId();
         return instanceId == null ? member.memberId() : instanceId;
     }
@@ -33,31 +33,31 @@ public final class RangeAssignor implements Assignor {
     }
 
     @Override
-    public Map<String, PartitionSet> assign(Subscribers group) {
-        List<Subscriber> line = new ArrayList<>(group.members());
-        line.sort(LINE);
+    public Map<String, PartitionSet> assign(GroupSpec group) {
+        List<MemberSpec> ordered = new ArrayList<>(group.members());
+        ordered.sort(MEMBER_ORDER);
         Map<UUID, List<PartitionSet.Builder>> readers = new TreeMap<>();
         Map<String, PartitionSet.Builder> shares = new LinkedHashMap<>();
-        for (Subscriber member : line) {
+        for (MemberSpec member : ordered) {
             PartitionSet.Builder share = PartitionSet.builder();
             shares.put(member.memberId(), share);
             for (UUID topic : member.topics()) {
                 readers.computeIfAbsent(topic, t -> new ArrayList<>()).add(share);
             }
         }
-        readers.forEach((topic, of) -> cut(topic, group.partitionCounts().getOrDefault(topic, 0), of));
+        readers.forEach((topic, of) -> assignRanges(topic, group.partitionCounts().getOrDefault(topic, 0), of));
         Map<String, PartitionSet> result = new LinkedHashMap<>();
         shares.forEach((memberId, share) -> result.put(memberId, share.build()));
         return result;
     }
 
     /** The first members of the line get one more where it does not come out even. */
-    private static void cut(UUID topic, int partitions, List<PartitionSet.Builder> readers) {
-        int least = partitions / readers.size();
-        int withOneMore = partitions % readers.size();
+    private static void assignRanges(UUID topic, int partitions, List<PartitionSet.Builder> readers) {
+        int minCount = partitions / readers.size();
+        int remainder = partitions % readers.size();
         int begin = 0;
         for (int i = 0; i < readers.size(); i++) {
-            int end = begin + least + (i < withOneMore ? 1 : 0);
+            int end = begin + minCount + (i < remainder ? 1 : 0);
             readers.get(i).addRange(topic, begin, end);
             begin = end;
         }

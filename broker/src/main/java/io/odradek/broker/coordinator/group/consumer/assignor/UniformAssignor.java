@@ -7,14 +7,14 @@ import java.util.Map;
  * (KIP-848). Where members subscribe to different topics nobody has two partitions more than
  * another subscriber of a topic of his.
  */
-public final class UniformAssignor implements Assignor {
+public final class UniformAssignor implements ConsumerGroupAssignor {
     @Override
     public String name() {
         return "uniform";
     }
 
     @Override
-    public Map<String, PartitionSet> assign(Subscribers group) {
-        return group.isHomogeneous() ? new EvenShares(group).assign() : new MixedShares(group).assign();
+    public Map<String, PartitionSet> assign(GroupSpec group) {
+        return group.isHomogeneous() ? new HomogeneousAssignmentBuilder(group).assign() : new HeterogeneousAssignmentBuilder(group).assign();
     }
 }

@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.group.consumer.assignor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.coordinator.group.consumer.assignor.Subscribers.Subscriber;
+import io.odradek.broker.coordinator.group.consumer.assignor.GroupSpec.MemberSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 final class AssignorPropertyTest {
     private static final List<UUID> TOPICS = List.of(new UUID(1, 1), new UUID(2, -2), new UUID(-3, 3), new UUID(4, 4));
 
-    private final Assignor uniform = new UniformAssignor();
-    private final Assignor range = new RangeAssignor();
+    private final ConsumerGroupAssignor uniform = new UniformAssignor();
+    private final ConsumerGroupAssignor range = new RangeAssignor();
 
     private interface Property {
         void check(Random random, String seed);
@@ -39,17 +39,17 @@ final class AssignorPropertyTest {
         return counts;
     }
 
-    private static Subscribers alike(Random random) {
+    private static GroupSpec homogeneous(Random random) {
         Set<UUID> topics = new TreeSet<>(TOPICS.subList(0, 1 + random.nextInt(TOPICS.size())));
-        List<Subscriber> members = new ArrayList<>();
+        List<MemberSpec> members = new ArrayList<>();
         for (int i = 0; i <= random.nextInt(12); i++) {
-            members.add(new Subscriber("m" + i, null, topics, PartitionSet.EMPTY));
+            members.add(new MemberSpec("m" + i, null, topics, PartitionSet.EMPTY));
         }
-        return new Subscribers(members, partitions(random));
+        return new GroupSpec(members, partitions(random));
     }
 
-    private static Subscribers mixed(Random random) {
-        List<Subscriber> members = new ArrayList<>();
+    private static GroupSpec mixed(Random random) {
+        List<MemberSpec> members = new ArrayList<>();
         for (int i = 0; i <= random.nextInt(12); i++) {
             Set<UUID> topics = new TreeSet<>();
             for (UUID topic : TOPICS) {
@@ -57,39 +57,39 @@ final class AssignorPropertyTest {
                     topics.add(topic);
                 }
             }
-            members.add(new Subscriber("m" + i, null, topics, PartitionSet.EMPTY));
+            members.add(new MemberSpec("m" + i, null, topics, PartitionSet.EMPTY));
         }
-        return new Subscribers(members, partitions(random));
+        return new GroupSpec(members, partitions(random));
     }
 
-    private static Subscribers now(Subscribers group, Map<String, PartitionSet> assignment) {
-        List<Subscriber> members = new ArrayList<>();
-        for (Subscriber member : group.members()) {
-            members.add(new Subscriber(
+    private static GroupSpec now(GroupSpec group, Map<String, PartitionSet> assignment) {
+        List<MemberSpec> members = new ArrayList<>();
+        for (MemberSpec member : group.members()) {
+            members.add(new MemberSpec(
                     member.memberId(),
                     member.instanceId(),
                     member.topics(),
                     assignment.getOrDefault(member.memberId(), PartitionSet.EMPTY)));
         }
-        return new Subscribers(members, group.partitionCounts());
+        return new GroupSpec(members, group.partitionCounts());
     }
 
-    private static Subscribers without(Subscribers group, int index) {
-        List<Subscriber> members = new ArrayList<>(group.members());
+    private static GroupSpec without(GroupSpec group, int index) {
+        List<MemberSpec> members = new ArrayList<>(group.members());
         members.remove(index);
-        return new Subscribers(members, group.partitionCounts());
+        return new GroupSpec(members, group.partitionCounts());
     }
 
-    private static Subscribers with(Subscribers group, Subscriber newcomer) {
-        List<Subscriber> members = new ArrayList<>(group.members());
-        members.add(newcomer);
-        return new Subscribers(members, group.partitionCounts());
+    private static GroupSpec with(GroupSpec group, MemberSpec newMember) {
+        List<MemberSpec> members = new ArrayList<>(group.members());
+        members.add(newMember);
+        return new GroupSpec(members, group.partitionCounts());
     }
 
     private static void eachPartitionOnceAndToASubscriber(
-            Subscribers group, Map<String, PartitionSet> assignment, String seed) {
+            GroupSpec group, Map<String, PartitionSet> assignment, String seed) {
         Map<UUID, Set<Integer>> given = new HashMap<>();
-        for (Subscriber member : group.members()) {
+        for (MemberSpec member : group.members()) {
             PartitionSet share = share(assignment, member.memberId());
             share.forEach((topic, partition) -> {
                 assertTrue(member.topics().contains(topic), seed);
@@ -97,7 +97,7 @@ final class AssignorPropertyTest {
                 assertTrue(given.computeIfAbsent(topic, t -> new TreeSet<>()).add(partition), seed);
             });
         }
-        for (Subscriber member : group.members()) {
+        for (MemberSpec member : group.members()) {
             for (UUID topic : member.topics()) {
                 assertEquals(
                         group.partitionCounts().get(topic),
@@ -116,9 +116,9 @@ final class AssignorPropertyTest {
         return sizes.getMax() - sizes.getMin();
     }
 
-    private static int moved(Subscribers group, Map<String, PartitionSet> assignment) {
+    private static int moved(GroupSpec group, Map<String, PartitionSet> assignment) {
         int moved = 0;
-        for (Subscriber member : group.members()) {
+        for (MemberSpec member : group.members()) {
             moved +=
                     member.current().minus(share(assignment, member.memberId())).size();
         }
@@ -128,8 +128,8 @@ final class AssignorPropertyTest {
     @Test
     void everyPartitionGoesToExactlyOneSubscriber() {
         always((random, seed) -> {
-            for (Subscribers group : List.of(alike(random), mixed(random))) {
-                for (Assignor assignor : List.of(uniform, range)) {
+            for (GroupSpec group : List.of(homogeneous(random), mixed(random))) {
+                for (ConsumerGroupAssignor assignor : List.of(uniform, range)) {
                     eachPartitionOnceAndToASubscriber(group, assignor.assign(group), assignor.name() + " " + seed);
                 }
             }
@@ -137,14 +137,14 @@ final class AssignorPropertyTest {
     }
 
     @Test
-    void uniformGivesMembersAlikeTheSameButForOne() {
-        always((random, seed) -> assertTrue(spread(uniform.assign(alike(random))) <= 1, seed));
+    void uniformBalancesHomogeneousMembersToWithinOne() {
+        always((random, seed) -> assertTrue(spread(uniform.assign(homogeneous(random))) <= 1, seed));
     }
 
     @Test
     void uniformMovesNothingWhenNothingChanged() {
         always((random, seed) -> {
-            for (Subscribers group : List.of(alike(random), mixed(random))) {
+            for (GroupSpec group : List.of(homogeneous(random), mixed(random))) {
                 Map<String, PartitionSet> first = uniform.assign(group);
                 assertEquals(first, uniform.assign(now(group, first)), seed);
             }
@@ -152,21 +152,21 @@ final class AssignorPropertyTest {
     }
 
     @Test
-    void uniformMovesOnlyWhatALeaverHadOrANewcomerGets() {
+    void uniformMovesOnlyThePartitionsOfALeavingOrJoiningMember() {
         always((random, seed) -> {
-            Subscribers group = alike(random);
-            Subscribers before = now(group, uniform.assign(group));
+            GroupSpec group = homogeneous(random);
+            GroupSpec before = now(group, uniform.assign(group));
             if (group.members().size() > 1) {
-                Subscribers left =
+                GroupSpec left =
                         without(before, random.nextInt(group.members().size()));
                 Map<String, PartitionSet> after = uniform.assign(left);
                 assertEquals(0, moved(left, after), seed);
                 assertTrue(spread(after) <= 1, seed);
                 eachPartitionOnceAndToASubscriber(left, after, seed);
             }
-            Subscribers joined = with(
+            GroupSpec joined = with(
                     before,
-                    new Subscriber("new", null, group.members().getFirst().topics(), PartitionSet.EMPTY));
+                    new MemberSpec("new", null, group.members().getFirst().topics(), PartitionSet.EMPTY));
             Map<String, PartitionSet> after = uniform.assign(joined);
             assertEquals(share(after, "new").size(), moved(joined, after), seed);
             assertTrue(spread(after) <= 1, seed);
@@ -177,11 +177,11 @@ final class AssignorPropertyTest {
     @Test
     void uniformLeavesNoTwoSubscribersOfATopicUnevenWhereOneMoveWouldHelp() {
         always((random, seed) -> {
-            Subscribers group = mixed(random);
+            GroupSpec group = mixed(random);
             Map<String, PartitionSet> assignment = uniform.assign(group);
-            for (Subscriber rich : group.members()) {
+            for (MemberSpec rich : group.members()) {
                 PartitionSet share = share(assignment, rich.memberId());
-                for (Subscriber poor : group.members()) {
+                for (MemberSpec poor : group.members()) {
                     boolean couldTake = share.topics().stream().anyMatch(poor.topics()::contains);
                     int more = share.size() - share(assignment, poor.memberId()).size();
                     assertTrue(!couldTake || more < 2, seed);
@@ -191,14 +191,14 @@ final class AssignorPropertyTest {
     }
 
     @Test
-    void uniformForgetsPartitionsThatAreNoMoreAndClaimsOfTwo() {
+    void uniformDropsNonexistentAndDoublyClaimedPartitions() {
         PartitionSet claimed = PartitionSet.builder()
                 .addRange(TOPICS.get(0), 0, 9)
                 .add(TOPICS.get(3), 0)
                 .build();
         Set<UUID> topics = Set.of(TOPICS.get(0));
-        Subscribers group = new Subscribers(
-                List.of(new Subscriber("a", null, topics, claimed), new Subscriber("b", null, topics, claimed)),
+        GroupSpec group = new GroupSpec(
+                List.of(new MemberSpec("a", null, topics, claimed), new MemberSpec("b", null, topics, claimed)),
                 Map.of(TOPICS.get(0), 4));
         Map<String, PartitionSet> assignment = uniform.assign(group);
         eachPartitionOnceAndToASubscriber(group, assignment, "");
@@ -206,13 +206,13 @@ final class AssignorPropertyTest {
     }
 
     @Test
-    void rangeCutsTopicsOfOneSizeAlike() {
+    void rangeCopartitionsTopicsOfEqualSize() {
         always((random, seed) -> {
-            Subscribers group = alike(random);
+            GroupSpec group = homogeneous(random);
             int size = 1 + random.nextInt(20);
             Map<UUID, Integer> counts = new HashMap<>();
             TOPICS.forEach(topic -> counts.put(topic, size));
-            Subscribers sized = new Subscribers(group.members(), counts);
+            GroupSpec sized = new GroupSpec(group.members(), counts);
             for (PartitionSet share : range.assign(sized).values()) {
                 Set<List<Integer>> cuts = new java.util.HashSet<>();
                 for (UUID topic : group.members().getFirst().topics()) {
@@ -224,18 +224,18 @@ final class AssignorPropertyTest {
     }
 
     @Test
-    void rangeKeepsAStaticMembersPlaceInTheLineWhenItsProcessIsReplaced() {
+    void rangeKeepsAStaticMembersPositionWhenItsProcessIsReplaced() {
         Set<UUID> topics = Set.of(TOPICS.get(0));
         Map<UUID, Integer> counts = Map.of(TOPICS.get(0), 5);
-        var before = range.assign(new Subscribers(
+        var before = range.assign(new GroupSpec(
                 List.of(
-                        new Subscriber("z", "one", topics, PartitionSet.EMPTY),
-                        new Subscriber("y", "two", topics, PartitionSet.EMPTY)),
+                        new MemberSpec("z", "one", topics, PartitionSet.EMPTY),
+                        new MemberSpec("y", "two", topics, PartitionSet.EMPTY)),
                 counts));
-        var after = range.assign(new Subscribers(
+        var after = range.assign(new GroupSpec(
                 List.of(
-                        new Subscriber("a", "two", topics, PartitionSet.EMPTY),
-                        new Subscriber("z", "one", topics, PartitionSet.EMPTY)),
+                        new MemberSpec("a", "two", topics, PartitionSet.EMPTY),
+                        new MemberSpec("z", "one", topics, PartitionSet.EMPTY)),
                 counts));
         assertEquals(share(before, "y"), share(after, "a"));
         assertEquals(List.of(0, 1, 2), share(before, "z").partitions(TOPICS.get(0)));

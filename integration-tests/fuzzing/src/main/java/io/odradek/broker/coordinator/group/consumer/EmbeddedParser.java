@@ -5,16 +5,16 @@ import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue.ClassicProto
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Opens {@link Embedded} to who tests it. */
+/** Opens {@link EmbeddedProtocol} to who tests it. */
 public final class EmbeddedParser {
     private EmbeddedParser() {}
 
     public static void parse(byte[] input, ClusterImage image) {
         ByteBuffer bytes = ByteBuffer.wrap(input);
-        Embedded.subscription(List.of(new ClassicProtocol("range", bytes)))
+        EmbeddedProtocol.subscription(List.of(new ClassicProtocol("range", bytes)))
                 .ifPresent(subscription -> subscription.owned(image));
-        var assigned = Embedded.assignment(bytes, image);
-        var again = Embedded.assignment(Embedded.assignment(assigned, (short) 3, image), image);
+        var assigned = EmbeddedProtocol.assignment(bytes, image);
+        var again = EmbeddedProtocol.assignment(EmbeddedProtocol.assignment(assigned, (short) 3, image), image);
         if (!assigned.equals(again)) {
             throw new AssertionError(assigned + " is read again as " + again);
         }

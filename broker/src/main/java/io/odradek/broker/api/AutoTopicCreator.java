@@ -1,0 +1,127 @@
+package io.odradek.broker.api;
+
+import io.odradek.broker.api.ControllerForwarder.Outcome;
+import io.odradek.broker.net.RateLimitedLogger;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.CreateTopicsRequest;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
+import io.odradek.wire.message.CreateTopicsResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates topics because clients asked about them. Requests for the same topic at the same time
+ * cause one creation; all of them wait for it. Thread-safe.
+ */
+public final class AutoTopicCreator {
+    private static final RateLimitedLogger REJECTION_LOG = new RateLimitedLogger(LoggerFactory.getLogger(AutoTopicCreator.class));
+    private static final short VERSION = 7;
+    private static final long TIMEOUT_MS = 5_000;
+    private static final int MAX_IN_FLIGHT = 1_000;
+    public static final int CONTROLLER_DEFAULT = -1;
+
+    /** Retriable. The topic may exist already, and librdkafka fails the records of a known topic that is denied. */
+    private static final ErrorCode NOT_VISIBLE_YET = ErrorCode.LEADER_NOT_AVAILABLE;
+
+    private final boolean enabled;
+    private final int partitions;
+    private final short replicationFactor;
+    private final ControllerForwarder forwarder;
+    private final Map<String, CompletableFuture<ErrorCode>> inFlight = new ConcurrentHashMap<>();
+
+    public AutoTopicCreator(boolean enabled, ControllerForwarder forwarder) {
+        this(enabled, CONTROLLER_DEFAULT, CONTROLLER_DEFAULT, forwarder);
+    }
+
+    /** The numbers are those that this broker sets explicitly, which win over the defaults of the controller. */
+    public AutoTopicCreator(boolean enabled, int partitions, int replicationFactor, ControllerForwarder forwarder) {
+        this.partitions = partitions;
+        this.replicationFactor = (short) Math.min(replicationFactor, Short.MAX_VALUE);
+        this.enabled = enabled;
+        this.forwarder = forwarder;
+    }
+
+    boolean enabled() {
+        return enabled;
+    }
+
+    /**
+     * Creates {@code names} and then tells what to say about those that are still missing.
+     *
+     * @param callback called on the control shard, or at once when there is nothing to do
+     */
+    void create(RequestContext context, Set<String> names, Consumer<Map<String, ErrorCode>> callback) {
+        List<String> toCreate = new ArrayList<>();
+        Map<String, CompletableFuture<ErrorCode>> results = new HashMap<>();
+        for (String name : names) {
+            var result = inFlight.computeIfAbsent(name, _ -> {
+                if (inFlight.size() >= MAX_IN_FLIGHT) {
+                    return null;
+                }
+                toCreate.add(name);
+                return new CompletableFuture<>();
+            });
+            results.put(name, result == null ? CompletableFuture.completedFuture(NOT_VISIBLE_YET) : result);
+        }
+        var _ = CompletableFuture.allOf(results.values().toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> {
+                    Map<String, ErrorCode> errors = new HashMap<>();
+                    results.forEach((name, result) -> errors.put(name, result.resultNow()));
+                    callback.accept(errors);
+                });
+        if (!toCreate.isEmpty()) {
+            forward(context, toCreate);
+        }
+    }
+
+    private void forward(RequestContext context, List<String> toCreate) {
+        CreateTopicsRequest request = CreateTopicsRequest.builder()
+                .topics(toCreate.stream()
+                        .map(name -> CreatableTopic.builder()
+                                .name(name)
+                                .numPartitions(partitions)
+                                .replicationFactor(replicationFactor)
+                                .build())
+                        .toList())
+                .timeoutMs((int) TIMEOUT_MS)
+                .build();
+        forwarder.forward(context, request, VERSION, TIMEOUT_MS, outcome -> {
+            Map<String, ErrorCode> failures = failures(outcome);
+            for (String name : toCreate) {
+                Objects.requireNonNull(inFlight.remove(name)).complete(failures.getOrDefault(name, NOT_VISIBLE_YET));
+            }
+        });
+    }
+
+    private static Map<String, ErrorCode> failures(Outcome outcome) {
+        Map<String, ErrorCode> failures = new HashMap<>();
+        if (outcome instanceof Outcome.Responded(Response response)
+                && response instanceof CreateTopicsResponse created) {
+            for (var topic : created.topics()) {
+                ErrorCode error = ErrorCode.forCode(topic.errorCode());
+                if (error == ErrorCode.POLICY_VIOLATION) {
+                    // A Metadata response has no field for the reason.
+                    REJECTION_LOG.log(
+                            "Refused to create topic {} automatically: {}",
+                            topic.name(),
+                            String.valueOf(topic.errorMessage()));
+                }
+                // Somebody else was first: it is about to appear here too.
+                if (error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS) {
+                    failures.put(topic.name(), error);
+                }
+            }
+        }
+        return failures;
+    }
+}

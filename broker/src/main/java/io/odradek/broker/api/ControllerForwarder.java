@@ -1,0 +1,104 @@
+package io.odradek.broker.api;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.odradek.broker.metadata.ControlTransport;
+import io.odradek.broker.metadata.MetadataOffsetWaiters;
+import io.odradek.broker.metadata.RequestIdGenerator;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.codec.WireReader;
+import io.odradek.wire.codec.WireWriter;
+import io.odradek.wire.control.ForwardRequest;
+import io.odradek.wire.control.ForwardResponse;
+import io.odradek.wire.frame.Frames;
+import io.odradek.wire.plugin.PluginPrincipal;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/**
+ * Passes admin requests on to the active controller, and answers once this broker sees what they
+ * changed: a client that asks again here finds its topic. Thread-safe.
+ */
+public final class ControllerForwarder {
+    /** A broker that lags further behind answers anyway. */
+    private static final long VISIBILITY_TIMEOUT_MS = 5_000;
+
+    private final ControlTransport transport;
+    private final MetadataOffsetWaiters waits;
+    private final RequestIdGenerator ids;
+    private final long timeoutMs;
+
+    /** What came of it. */
+    sealed interface Outcome {
+        record Responded(Response response) implements Outcome {}
+
+        /** The request was not handled, or nobody knows whether it was. */
+        record Failed(ErrorCode error, String message) implements Outcome {}
+    }
+
+    public ControllerForwarder(ControlTransport transport, MetadataOffsetWaiters waits, RequestIdGenerator ids, long timeoutMs) {
+        this.transport = transport;
+        this.waits = waits;
+        this.ids = ids;
+        this.timeoutMs = timeoutMs;
+    }
+
+    void forward(RequestContext context, Request request, Consumer<Outcome> callback) {
+        forward(context, request, context.apiVersion(), timeoutMs, callback);
+    }
+
+    /**
+     * @param timeoutMs how long to look for a controller that answers
+     * @param callback called on the control shard
+     */
+    void forward(RequestContext context, Request request, short version, long timeoutMs, Consumer<Outcome> callback) {
+        ForwardRequest forward = envelope(request, version)
+                .setPrincipal(context.principal())
+                .setSerializedPrincipal(
+                        ByteString.copyFrom(PluginPrincipal.of(context.principal(), context.pluginPrincipal())
+                                .serialized()))
+                .setClientHost(context.clientHost())
+                .setClientId(context.clientId())
+                .setInternal(context.isInternal())
+                .setRequestId(ids.next())
+                .build();
+        var _ = transport.forward(forward, timeoutMs).whenComplete((response, failure) -> {
+            if (failure != null) {
+                callback.accept(new Outcome.Failed(
+                        ErrorCode.REQUEST_TIMED_OUT, "The active controller did not answer: " + failure.getMessage()));
+            } else {
+                whenVisible(response, decode(request.apiKey(), version, response), callback);
+            }
+        });
+    }
+
+    /** A request as controllers take it, but for who asks. */
+    public static ForwardRequest.Builder envelope(Request request, short version) {
+        ByteBuffer body = ByteBuffer.allocate(request.size(version));
+        request.write(new WireWriter(body), version);
+        return ForwardRequest.newBuilder()
+                .setApiKey(request.apiKey().id())
+                .setApiVersion(version)
+                .setBody(UnsafeByteOperations.unsafeWrap(body.flip()));
+    }
+
+    private void whenVisible(ForwardResponse response, Outcome outcome, Consumer<Outcome> callback) {
+        if (response.getMetadataOffset() == 0) {
+            callback.accept(outcome);
+        } else {
+            waits.awaitOffset(response.getMetadataOffset(), VISIBILITY_TIMEOUT_MS, () -> callback.accept(outcome));
+        }
+    }
+
+    private static Outcome decode(ApiKey key, short version, ForwardResponse response) {
+        if (response.getErrorCode() != 0) {
+            return new Outcome.Failed(ErrorCode.forCode(response.getErrorCode()), response.getErrorMessage());
+        }
+        WireReader in = new WireReader(response.getBody().asReadOnlyByteBuffer());
+        return new Outcome.Responded(Frames.readResponseBody(in, key, version));
+    }
+}

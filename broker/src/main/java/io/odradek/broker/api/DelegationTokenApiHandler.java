@@ -1,0 +1,67 @@
+package io.odradek.broker.api;
+
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import java.util.Optional;
+
+/**
+ * Answers what is asked about delegation tokens, and refuses whoever showed nothing but a token, or
+ * nothing at all: nobody lives on by tokens alone (KIP-48).
+ */
+final class DelegationTokenApiHandler<Q extends Request> implements ApiHandler<Q> {
+    private final ApiKey key;
+    private final ErrorResponseFactory<Q> errorResponse;
+    private final Service<Q> service;
+
+    /** The response in which nothing but {@code error} is said. */
+    interface ErrorResponseFactory<Q> {
+        Response of(RequestContext context, Q request, ErrorCode error);
+    }
+
+    /** Answers a request of somebody who may have tokens. */
+    interface Service<Q> {
+        void handle(RequestContext context, Q request, Responder responder);
+    }
+
+    DelegationTokenApiHandler(ApiKey key, ErrorResponseFactory<Q> errorResponse, Service<Q> service) {
+        this.key = key;
+        this.errorResponse = errorResponse;
+        this.service = service;
+    }
+
+    @Override
+    public ApiKey key() {
+        return key;
+    }
+
+    @Override
+    public short minVersion() {
+        return key.minVersion();
+    }
+
+    @Override
+    public short maxVersion() {
+        return key.latestStableVersion();
+    }
+
+    @Override
+    public void handle(RequestContext context, Q request, Responder responder) {
+        if (context.isAuthenticatedWithoutToken()) {
+            service.handle(context, request, responder);
+        } else {
+            responder.reply(errorResponse.of(context, request, ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
+        }
+    }
+
+    /** Who may have no tokens hears that before he hears which right he lacks. */
+    @Override
+    public Optional<Response> failure(RequestContext context, Q request, ErrorCode error, String message) {
+        return Optional.of(errorResponse.of(
+                context, request, context.isAuthenticatedWithoutToken() ? error : ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
+    }
+}

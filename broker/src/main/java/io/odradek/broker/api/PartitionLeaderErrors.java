@@ -1,0 +1,21 @@
+package io.odradek.broker.api;
+
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.wire.api.ErrorCode;
+
+/** What is wrong with a partition from a client's point of view. */
+final class PartitionLeaderErrors {
+    private PartitionLeaderErrors() {}
+
+    /**
+     * @param supportsListenerNotFound whether the client knows LISTENER_NOT_FOUND
+     */
+    static ErrorCode leaderError(ListenerClusterView view, PartitionImage partition, boolean supportsListenerNotFound) {
+        if (view.isAlive(partition.leader())) {
+            return ErrorCode.NONE;
+        }
+        return supportsListenerNotFound && view.isUnfenced(partition.leader())
+                ? ErrorCode.LISTENER_NOT_FOUND
+                : ErrorCode.LEADER_NOT_AVAILABLE;
+    }
+}

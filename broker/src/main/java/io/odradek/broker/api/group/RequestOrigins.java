@@ -1,0 +1,36 @@
+package io.odradek.broker.api.group;
+
+import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.shared.TopicVisibility;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.TopicPermissions;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a coordinator's {@link RequestOrigin} of the context of a request. */
+public final class RequestOrigins {
+    private RequestOrigins() {}
+
+    /** Hosts are shown with a slash before them, as Kafka's tools have always printed them. */
+    public static RequestOrigin of(RequestContext context) {
+        return new RequestOrigin(
+                context.apiVersion(),
+                context.clientId(),
+                "/" + context.clientHost(),
+                context.permissions().equals(TopicPermissions.ALL)
+                        ? TopicVisibility.ALL
+                        : new Visibility(context.principal(), context.permissions()));
+    }
+
+    private record Visibility(String principal, TopicPermissions rights) implements TopicVisibility {
+        @Override
+        public @Nullable List<String> describable(List<String> topics) {
+            return rights.describable(topics);
+        }
+
+        @Override
+        public Object version() {
+            return rights.version();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.odradek.broker.api.group;
+
+import io.odradek.broker.coordinator.group.GroupRequests;
+import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+
+/** An API whose requests are about one group and go to its coordinator as they are. */
+sealed interface SingleGroupApi<Q extends Request, R extends Response>
+        permits JoinGroupApi, SyncGroupApi, HeartbeatApi, LeaveGroupApi, ConsumerGroupHeartbeatApi {
+    ApiKey key();
+
+    short maxVersion();
+
+    CoordinatorAccess access();
+
+    String groupId(Q request);
+
+    /** What is wrong with the request whatever the group; {@code NONE} if nothing is. */
+    ErrorCode check(Q request, short version);
+
+    CoordinatorStep<GroupRequests, R> step(RequestOrigin origin, Q request);
+
+    R failed(Q request, short version, ErrorCode error);
+}

@@ -1,0 +1,59 @@
+package io.odradek.broker.api.group;
+
+import io.odradek.broker.api.CoordinatorCallback;
+import io.odradek.broker.coordinator.group.GroupRequests;
+import io.odradek.broker.coordinator.runtime.Coordinators;
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import java.util.Optional;
+
+/** Serves a {@link SingleGroupApi}. */
+final class SingleGroupHandler<Q extends Request, R extends Response> implements ApiHandler<Q> {
+    private final SingleGroupApi<Q, R> api;
+    private final Coordinators<? extends GroupRequests> coordinators;
+
+    SingleGroupHandler(SingleGroupApi<Q, R> api, Coordinators<? extends GroupRequests> coordinators) {
+        this.api = api;
+        this.coordinators = coordinators;
+    }
+
+    @Override
+    public ApiKey key() {
+        return api.key();
+    }
+
+    @Override
+    public short minVersion() {
+        return 0;
+    }
+
+    @Override
+    public short maxVersion() {
+        return api.maxVersion();
+    }
+
+    @Override
+    public void handle(RequestContext context, Q request, Responder responder) {
+        short version = context.apiVersion();
+        ErrorCode invalid = api.check(request, version);
+        if (invalid != ErrorCode.NONE) {
+            responder.reply(api.failed(request, version, invalid));
+            return;
+        }
+        coordinators.submit(
+                api.groupId(request),
+                api.access(),
+                api.step(RequestOrigins.of(context), request),
+                new CoordinatorCallback<R>(responder::reply, error -> api.failed(request, version, error)));
+    }
+
+    @Override
+    public Optional<Response> failure(RequestContext context, Q request, ErrorCode error, String message) {
+        return Optional.of(api.failed(request, context.apiVersion(), error));
+    }
+}

@@ -1,0 +1,154 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.NodePrincipals;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.net.HandlerRegistry;
+import io.odradek.broker.rights.Authorizer;
+import io.odradek.broker.rights.ReplicaFetchGuard;
+import io.odradek.broker.rights.ApiGuards;
+import io.odradek.broker.rights.PluginAuthorizer;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.config.AuthorizerKeys;
+import io.odradek.controller.image.config.ConfigException;
+import io.odradek.controller.image.config.Listener;
+import io.odradek.controller.image.config.ReplicationKeys;
+import io.odradek.controller.image.config.SecurityKeys;
+import io.odradek.controller.runtime.ForwardChecks;
+import io.odradek.wire.plugin.AuthorizerPlugin;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sets up the authorizer of {@code authorizer.class.name}, before a broker's handlers and on a controller. */
+final class AuthorizerSetup {
+    private static final Logger LOG = LoggerFactory.getLogger(AuthorizerSetup.class);
+
+    private static final String USER = "User:";
+    private static final String ANONYMOUS = "ANONYMOUS";
+
+    private AuthorizerSetup() {}
+
+    /** What this node's controller applies to forwarded requests. Blocks until an authorizer plug-in is ready. */
+    static ForwardChecks forController(BrokerConfig config, NodeTopology plan, String clusterId) {
+        start(config, plan, clusterId);
+        if (config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
+            return new ForwardChecks(null, config.plugins());
+        }
+        if (!plan.broker()) {
+            warnAboutSettings(config);
+        }
+        String listener = plan.controllerListener().map(Listener::name).orElse("");
+        // No forwarded request has a broker's rights.
+        Authorizer.Policy policy = policy(config, _ -> false, "");
+        return new ForwardChecks(
+                (shard, committed) -> new ControllerAuthorizer(
+                        shard,
+                        committed,
+                        listener,
+                        new Authorizer(policy, mode(config), committed, plugin(config, plan, false))),
+                config.plugins());
+    }
+
+    /** Checks the settings, and blocks until an authorizer plug-in is ready. Both roles of a node share one instance of it. */
+    static void start(BrokerConfig config, NodeTopology plan, String clusterId) {
+        if (config.get(AuthorizerKeys.AUDIT_ONLY)
+                && config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
+            throw new ConfigException("%s is true, but there is no authorizer whose denials could be logged. Set %s=%s."
+                    .formatted(
+                            AuthorizerKeys.AUDIT_ONLY.name(),
+                            AuthorizerKeys.CLASS_NAME.name(),
+                            AuthorizerKeys.STANDARD));
+        }
+        List<AuthorizerPlugin.Endpoint> endpoints = Stream.concat(
+                        plan.listeners().stream(), plan.controllerListener().stream())
+                .map(listener -> new AuthorizerPlugin.Endpoint(
+                        listener.name(),
+                        plan.protocols().getOrDefault(listener.name(), "PLAINTEXT"),
+                        listener.address().host(),
+                        listener.address().port()))
+                .toList();
+        config.plugins()
+                .authorizer()
+                .ifPresent(plugin -> plugin.start(clusterId, plan.nodeId(), endpoints, plan.interBrokerListener()));
+    }
+
+    /** @param isBroker the users as whom brokers reach each other; empty where their listener does not authenticate */
+    static HandlerRegistry forBroker(
+            BrokerConfig config,
+            NodeTopology plan,
+            Optional<Predicate<String>> isBroker,
+            MetadataView metadata,
+            HandlerRegistry all) {
+        HandlerRegistry handlers = NodePrincipals.of(config)
+                .filter(_ -> isBroker.isPresent())
+                .map(names -> ReplicaFetchGuard.around(all, plan.interBrokerListener(), id -> USER + names.of(id)))
+                .orElse(all);
+        if (config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
+            return handlers;
+        }
+        warnAboutSettings(config);
+        if (isBroker.isEmpty() && !config.get(SecurityKeys.SUPER_USERS).contains(USER + ANONYMOUS)) {
+            LOG.warn(
+                    "The inter-broker listener {} does not authenticate, so brokers recognize each other only by a client id that anyone who sees their traffic can reuse. Use SASL, or SSL with ssl.client.auth=required.",
+                    plan.interBrokerListener());
+        }
+        Authorizer.Policy policy = policy(
+                config,
+                principal -> principal.startsWith(USER)
+                        && isBroker.orElse(ANONYMOUS::equals).test(principal.substring(USER.length())),
+                plan.interBrokerListener());
+        return ApiGuards.around(
+                handlers,
+                new Authorizer(policy, mode(config), metadata::current, plugin(config, plan, true)),
+                config.get(ReplicationKeys.AUTO_CREATE_TOPICS));
+    }
+
+    /** Logs an error if this broker enforces no ACL in a cluster of an earlier release; {@code image} must be current. */
+    static void reportLegacy(BrokerConfig config, ClusterImage image) {
+        if (mode(config) == Authorizer.Mode.ENFORCE_UNLESS_LEGACY && SecurityLevel.isLegacy(image)) {
+            LOG.error("This broker has no super.users, {}", SecurityLevel.ACLS_NOT_ENFORCED);
+        }
+    }
+
+    private static void warnAboutSettings(BrokerConfig config) {
+        if (mode(config) == Authorizer.Mode.AUDIT_ONLY) {
+            LOG.warn(
+                    "authorizer.audit.only is true: this node denies nothing, and every client may change ACLs. The logger 'audit' shows what it would deny.");
+        } else if (mode(config) == Authorizer.Mode.ENFORCE_UNLESS_LEGACY) {
+            LOG.warn(
+                    "super.users is empty: while ACLs are enforced, only a principal with an ACL for Alter on the cluster can change them. Set super.users=User:NAME to have an administrator.");
+        }
+    }
+
+    private static Authorizer.Mode mode(BrokerConfig config) {
+        if (config.get(AuthorizerKeys.AUDIT_ONLY)) {
+            return Authorizer.Mode.AUDIT_ONLY;
+        }
+        return AuthorizerKeys.wasNotEnforced(config.given())
+                ? Authorizer.Mode.ENFORCE_UNLESS_LEGACY
+                : Authorizer.Mode.ENFORCE;
+    }
+
+    private static Authorizer.Policy policy(BrokerConfig config, Predicate<String> isBroker, String interBrokerListener) {
+        return new Authorizer.Policy(
+                Set.copyOf(config.get(SecurityKeys.SUPER_USERS)),
+                config.get(SecurityKeys.ALLOW_EVERYONE),
+                isBroker,
+                interBrokerListener);
+    }
+
+    private static @Nullable PluginAuthorizer plugin(BrokerConfig config, NodeTopology plan, boolean ordered) {
+        if (config.get(AuthorizerKeys.CLASS_NAME).equals(AuthorizerKeys.STANDARD)) {
+            return null;
+        }
+        return new PluginAuthorizer(config.plugins().authorizer().orElseThrow(), plan.protocols(), ordered);
+    }
+}

@@ -1,0 +1,45 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.InternalClientConfig;
+import io.odradek.controller.ControllerNode;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.config.OperationKeys;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The way into the cluster for the console of a node that is only a controller. Confined to its gate's monitor. */
+final class ControllerConsoleClientSource implements LazyWebConsole.ClientSource {
+    /** However many visitors come, the controller is asked no more often. */
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long TIMEOUT_MS = 2_000;
+
+    private final BrokerConfig config;
+    private final ControllerNode controller;
+    private final Map<String, String> overrides;
+    private @Nullable InternalClientConfig cached;
+    private long refreshedNanos = System.nanoTime() - CACHE_NANOS;
+
+    ControllerConsoleClientSource(BrokerConfig config, ControllerNode controller) throws StartupException {
+        this.config = config;
+        this.controller = controller;
+        this.overrides = HostedTools.clientOverrides(config, OperationKeys.CONSOLE_CLIENT);
+    }
+
+    @Override
+    public Optional<InternalClientConfig> client() {
+        if (System.nanoTime() - refreshedNanos >= CACHE_NANOS) {
+            ClusterImage image = controller
+                    .image()
+                    .completeOnTimeout(ClusterImage.EMPTY, TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .join();
+            cached = InternalClientConfig.ofController(config, image.brokers().values(), overrides)
+                    .orElse(cached);
+            refreshedNanos = System.nanoTime();
+        }
+        return Optional.ofNullable(cached);
+    }
+}

@@ -1,0 +1,56 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.metadata.MetadataListener;
+import io.odradek.broker.net.SocketServer;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.config.BrokerKeys;
+import io.odradek.controller.image.config.Listener;
+import io.odradek.controller.image.config.NetKeys;
+import io.odradek.controller.image.config.TopicConfigs;
+import java.util.concurrent.ThreadPoolExecutor;
+
+/**
+ * What an administrator changes at run time, as far as this process's threads and port go by it.
+ */
+final class DynamicConfigUpdater implements MetadataListener {
+    private final TopicConfigs configs;
+    private final ThreadPoolExecutor io;
+    private final SocketServer port;
+    private final NodeTopology plan;
+    private final IpConnectionLimitResolver addresses;
+
+    DynamicConfigUpdater(TopicConfigs configs, NodeTopology plan, ThreadPoolExecutor io, SocketServer port) {
+        this.configs = configs;
+        this.io = io;
+        this.port = port;
+        this.plan = plan;
+        this.addresses = new IpConnectionLimitResolver(port::limitAddresses);
+        apply(ClusterImage.EMPTY);
+    }
+
+    @Override
+    public void onMetadata(ClusterImage image, ImageDelta delta) {
+        if (configs.changedForThisBroker(delta)) {
+            apply(image);
+        }
+    }
+
+    private void apply(ClusterImage image) {
+        port.limitConnections(
+                configs.ofThisBroker(image, NetKeys.CONNECTIONS),
+                configs.ofThisBroker(image, NetKeys.CONNECTIONS_PER_IP));
+        addresses.update(configs.ofThisBroker(image, NetKeys.CONNECTIONS_OF_ADDRESSES));
+        port.limitRate(
+                configs.ofThisBroker(image, NetKeys.CONNECTION_RATE),
+                plan.listeners().size() > 1 ? plan.interBrokerListener() : "");
+        for (Listener listener : plan.listeners()) {
+            port.limitListener(
+                    listener.name(),
+                    configs.ofThisBroker(image, BrokerKeys.ofListener(listener.name(), NetKeys.CONNECTIONS)),
+                    configs.ofThisBroker(image, BrokerKeys.ofListener(listener.name(), NetKeys.CONNECTION_RATE)));
+        }
+        IoPool.resize(io, configs.ofThisBroker(image, NetKeys.IO_THREADS));
+    }
+}

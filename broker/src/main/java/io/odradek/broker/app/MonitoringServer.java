@@ -1,0 +1,87 @@
+package io.odradek.broker.app;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.http.HttpEndpoints;
+import io.odradek.broker.http.HttpListener;
+import io.odradek.broker.jmx.KafkaMBeanRegistry;
+import io.odradek.controller.image.config.HostPort;
+import io.odradek.controller.image.config.NetKeys;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Where a node's metrics and health can be seen: {@code metrics.listener}, and MBeans where {@code JMX_PORT} is set. */
+final class MonitoringServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MonitoringServer.class);
+
+    private final @Nullable HttpListener http;
+    private final @Nullable Thread beanRefresher;
+
+    /**
+     * @throws StartupException when the port cannot be had
+     */
+    MonitoringServer(BrokerConfig config, NodeMetrics metrics, NodeHealth health) throws StartupException {
+        String address = config.get(NetKeys.METRICS_LISTENER);
+        http = address.isEmpty() ? null : open(address, new HttpEndpoints(metrics::prometheusRegistry, health::failures));
+        beanRefresher = isJmxEnabled()
+                ? Thread.ofVirtual().name("odradek-mbeans").start(() -> refreshBeans(metrics.beanRegistry()))
+                : null;
+    }
+
+    static boolean isJmxEnabled() {
+        return System.getProperty("com.sun.management.jmxremote.port") != null;
+    }
+
+    private static HttpListener open(String address, HttpEndpoints endpoints) throws StartupException {
+        try {
+            HttpListener port = HttpListener.open(
+                    HostPort.parse(address),
+                    null,
+                    Thread.ofVirtual().name("odradek-http-", 0).factory(),
+                    endpoints);
+            LOG.info("Metrics and health are at port {}.", port.port());
+            return port;
+        } catch (IllegalArgumentException e) {
+            throw new StartupException("metrics.listener is wrong: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new StartupException("metrics.listener=" + e.getMessage(), e);
+        }
+    }
+
+    private static void refreshBeans(PrometheusMeterRegistry registry) {
+        try (KafkaMBeanRegistry mbeans = new KafkaMBeanRegistry(ManagementFactory.getPlatformMBeanServer())) {
+            while (true) {
+                try {
+                    mbeans.refresh(registry.getPrometheusRegistry().scrape(), System.nanoTime());
+                } catch (RuntimeException e) {
+                    LOG.warn("The MBeans keep their last values. This is a bug.", e);
+                }
+                Thread.sleep(KafkaMBeanRegistry.REFRESH_INTERVAL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    Optional<Integer> port() {
+        return Optional.ofNullable(http).map(HttpListener::port);
+    }
+
+    /** Before the roles stop, which MBeans would ask in vain. Health is answered to the end. */
+    void stopBeans() {
+        if (beanRefresher != null) {
+            beanRefresher.interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (http != null) {
+            http.close();
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.NodePrincipals;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.config.TlsConfigurer;
+import io.odradek.broker.control.ControllerAdmission;
+import io.odradek.broker.control.PeerIdentity;
+import io.odradek.broker.rights.NodeAcls;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.config.AuthorizerKeys;
+import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.controller.image.config.NodeKeys;
+import io.odradek.controller.image.config.SecurityKeys;
+import io.odradek.controller.server.ControlAccess;
+import io.odradek.wire.runtime.ControlPeer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which peers of the controller listener are nodes. With {@code node.principal}, each is the node that it names.
+ * Otherwise a peer may act as any node if it has this node's principal or, as in Apache Kafka, the permission ClusterAction.
+ * Thread-safe.
+ */
+final class NodeAdmissionPolicy implements ControllerAdmission {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAdmissionPolicy.class);
+    private static final String USER = "User:";
+    private static final String ANONYMOUS = "User:ANONYMOUS";
+
+    private final String listener;
+    private final boolean byCertificate;
+    private final TlsConfigurer.PlaintextPeers plaintext;
+    private final boolean alsoAnonymous;
+    private final Predicate<String> isOwnUser;
+    private final ControlAccess.ListenerContext listenerContext;
+    private final Optional<NodePrincipals> names;
+    private final Set<String> superUsers;
+    private final String authorizer;
+    private final boolean allowEveryone;
+    private final NodeAcls acls = new NodeAcls();
+    private final AtomicBoolean reportedLegacy = new AtomicBoolean();
+
+    /** @param isOwnUser whether this node has a user name */
+    NodeAdmissionPolicy(BrokerConfig config, NodeTopology plan, Predicate<String> isOwnUser, ControlAccess.ListenerContext listenerContext) {
+        TlsConfigurer tls = new TlsConfigurer(config, plan);
+        this.listener = plan.controllerListenerName();
+        this.byCertificate = "SSL".equals(plan.protocols().get(listener));
+        this.plaintext = tls.plaintextPeers();
+        this.alsoAnonymous = tls.controllerPeersAreAnonymous();
+        this.isOwnUser = isOwnUser;
+        this.listenerContext = listenerContext;
+        this.names = NodePrincipals.of(config);
+        this.superUsers = Set.copyOf(config.get(SecurityKeys.SUPER_USERS));
+        this.authorizer = config.get(AuthorizerKeys.AUDIT_ONLY) ? "" : config.get(AuthorizerKeys.CLASS_NAME);
+        this.allowEveryone = config.get(SecurityKeys.ALLOW_EVERYONE);
+    }
+
+    /** Logs at the start what the listener does with plaintext peers, if it has keys. */
+    void reportPlaintext(boolean hasKeystore) {
+        if (plaintext == TlsConfigurer.PlaintextPeers.ALWAYS && hasKeystore) {
+            LOG.warn(
+                    "The controller listener {} gives full rights to plaintext peers. Once every node uses TLS, map it to SSL and remove {}.",
+                    listener,
+                    NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT.name());
+        } else if (plaintext == TlsConfigurer.PlaintextPeers.WHILE_LEGACY && !allowsPlaintext()) {
+            LOG.info(
+                    "The controller listener {} requires TLS and a certificate, although its ssl.client.auth is requested. {}=true admits plaintext peers during a migration.",
+                    listener,
+                    NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT.name());
+        }
+    }
+
+    @Override
+    public boolean allowsPlaintext() {
+        boolean legacy = plaintext == TlsConfigurer.PlaintextPeers.WHILE_LEGACY
+                && listenerContext.securityLegacy().getAsBoolean();
+        if (legacy && !reportedLegacy.getAndSet(true)) {
+            LOG.error(
+                    "The controller listener {} gives full rights to plaintext peers, because its ssl.client.auth is requested and {} is 0. Once every node uses TLS, run: {}",
+                    listener,
+                    SecurityLevel.FEATURE,
+                    SecurityLevel.UPGRADE_COMMAND);
+        }
+        return legacy || plaintext == TlsConfigurer.PlaintextPeers.ALWAYS;
+    }
+
+    @Override
+    public Optional<String> denialReason(PeerIdentity peer, int node) {
+        if (allowsPlaintext()) {
+            return Optional.empty();
+        }
+        return switch (peer) {
+            case PeerIdentity.Unknown(String reason) -> Optional.of(reason);
+            case PeerIdentity.Authenticated(String principal, String host) ->
+                names.map(nodeNames -> checkByName(nodeNames, principal, node))
+                        .orElseGet(() -> checkByPermission(principal, host))
+                        .map(problem -> "the %s of '%s' is %s"
+                                .formatted(
+                                        byCertificate ? "certificate" : "login",
+                                        ConfigKey.displayValue(user(principal)),
+                                        problem));
+        };
+    }
+
+    private static Optional<String> checkByName(NodePrincipals nodeNames, String principal, int node) {
+        if (node == ControlPeer.ANY_NODE) {
+            return principal.startsWith(USER) && nodeNames.isNode(user(principal))
+                    ? Optional.empty()
+                    : Optional.of("no node's by node.principal");
+        }
+        return principal.equals(USER + nodeNames.of(node))
+                ? Optional.empty()
+                : Optional.of("not that of node %d, which is '%s' by node.principal".formatted(node, nodeNames.of(node)));
+    }
+
+    private Optional<String> checkByPermission(String principal, String host) {
+        if (superUsers.contains(principal) || (principal.startsWith(USER) && isOwnUser.test(user(principal)))) {
+            return Optional.empty();
+        }
+        // Earlier releases admitted no other certificate, and an upgrade alone must not admit more.
+        if (byCertificate && listenerContext.securityLegacy().getAsBoolean()) {
+            return Optional.of("no node's: set node.principal, or name it in super.users");
+        }
+        return hasClusterAction(principal, host) || (alsoAnonymous && hasClusterAction(ANONYMOUS, host))
+                ? Optional.empty()
+                : Optional.of("no node's: set node.principal, name it in super.users, or allow it ClusterAction");
+    }
+
+    private boolean hasClusterAction(String principal, String host) {
+        if (authorizer.isEmpty() || superUsers.contains(principal)) {
+            return true;
+        }
+        // Without metadata, a Deny would be missed.
+        ClusterImage image = listenerContext.committed().get();
+        return authorizer.equals(AuthorizerKeys.STANDARD)
+                && !image.clusterId().isEmpty()
+                && acls.allowsClusterAction(image, allowEveryone, principal, host);
+    }
+
+    private static String user(String principal) {
+        return principal.startsWith(USER) ? principal.substring(USER.length()) : principal;
+    }
+}

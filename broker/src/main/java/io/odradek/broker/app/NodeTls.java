@@ -1,0 +1,143 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.config.TlsConfigurer;
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.tls.ControllerTls;
+import io.odradek.broker.tls.KeyStoreReloader;
+import io.odradek.broker.tls.ListenerTls;
+import io.odradek.broker.tls.TlsException;
+import io.odradek.broker.tls.TlsSettings;
+import io.odradek.controller.image.config.Listener;
+import io.odradek.controller.server.ControlAccess;
+import io.odradek.log.io.Disk;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The keys of the listeners that encrypt, as they are on the disk, and the way to the controllers. Thread-safe. */
+final class NodeTls implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(10);
+
+    private final TlsConfigurer plan;
+    private final Map<String, ListenerTls> byListener;
+    private final Map<String, KeyStoreReloader<?>> rings;
+    private final ControlSecurity controllers;
+
+    private NodeTls(
+            TlsConfigurer plan, Map<String, ListenerTls> byListener, Map<String, KeyStoreReloader<?>> rings, ControlSecurity controllers) {
+        this.plan = plan;
+        this.byListener = Map.copyOf(byListener);
+        this.rings = Map.copyOf(rings);
+        this.controllers = controllers;
+    }
+
+    /**
+     * @throws StartupException when a listener's keys cannot be used
+     */
+    static NodeTls open(BrokerConfig config, NodeTopology node, Disk disk) throws StartupException {
+        TlsConfigurer plan = new TlsConfigurer(config, node);
+        Map<String, ListenerTls> byListener = new HashMap<>();
+        Map<String, KeyStoreReloader<?>> rings = new HashMap<>();
+        for (Listener listener : node.listeners()) {
+            Optional<TlsSettings> settings = plan.settings(listener.name());
+            if (settings.isPresent()) {
+                ListenerTls tls = open(listener.name(), settings.get(), disk);
+                byListener.put(listener.name(), tls);
+                rings.put(listener.name(), tls.keys());
+            }
+        }
+        @Nullable ControllerTls control = null;
+        Optional<TlsSettings> controllerSettings = plan.settings(node.controllerListenerName());
+        if (controllerSettings.isPresent()) {
+            try {
+                control = ControllerTls.open(controllerSettings.get(), disk);
+            } catch (TlsException e) {
+                throw unusable(node.controllerListenerName(), e);
+            }
+            rings.put(node.controllerListenerName(), control.keys());
+        }
+        rings.keySet().stream()
+                .filter(plan::ignoresClientAuth)
+                .forEach(listener -> LOG.warn(
+                        "ssl.client.auth does not apply to the SASL_SSL listener {}. To ask its clients for certificates, set listener.name.{}.ssl.client.auth.",
+                        listener,
+                        listener.toLowerCase(Locale.ROOT)));
+        return new NodeTls(plan, byListener, rings, new ControlSecurity(config, node, control, disk));
+    }
+
+    private static ListenerTls open(String listener, TlsSettings settings, Disk disk) throws StartupException {
+        try {
+            ListenerTls tls = ListenerTls.open(settings, disk);
+            if (!tls.isNative()) {
+                LOG.info(
+                        "The listener {} encrypts with the JDK's TLS, which takes more CPU time: BoringSSL does not load here, or cannot honour the ssl.* keys or jdk.tls.disabledAlgorithms.",
+                        listener);
+            }
+            return tls;
+        } catch (TlsException e) {
+            throw unusable(listener, e);
+        }
+    }
+
+    private static StartupException unusable(String listener, TlsException e) {
+        return new StartupException("The listener %s cannot encrypt: %s.".formatted(listener, e.getMessage()), e);
+    }
+
+    /** Null where the listener does not encrypt. */
+    @Nullable
+    ListenerTls of(String listener) {
+        return byListener.get(listener);
+    }
+
+    ControlAccess controllers() {
+        return controllers.access();
+    }
+
+    /** Begins to follow the keystores and truststores that are set for this broker at run time. */
+    KeystoreRotation rotation(MetadataView view, int nodeId) {
+        KeystoreRotation rotation = new KeystoreRotation(plan, rings, nodeId);
+        view.addListener(rotation);
+        return rotation;
+    }
+
+    /** When the certificate in use expires, by listener. */
+    Map<String, Instant> certificateExpiries() {
+        Map<String, Instant> certificateExpiries = new HashMap<>();
+        rings.forEach((listener, ring) -> ring.expiry().ifPresent(expiry -> certificateExpiries.put(listener, expiry)));
+        return certificateExpiries;
+    }
+
+    /** Looks for exchanged certificates, again and again, until the thread is interrupted. */
+    Thread startReloader() {
+        return startReloader(List.copyOf(rings.values()));
+    }
+
+    /** The same for other keys than the listeners'. */
+    static Thread startReloader(List<KeyStoreReloader<?>> all) {
+        return Thread.ofVirtual().name("odradek-certificates").start(() -> {
+            try {
+                while (!all.isEmpty()) {
+                    Thread.sleep(RELOAD_INTERVAL);
+                    all.forEach(KeyStoreReloader::refresh);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        controllers.close();
+    }
+}

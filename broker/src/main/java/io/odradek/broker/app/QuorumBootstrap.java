@@ -1,0 +1,118 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.metadata.GrpcControlTransport;
+import io.odradek.controller.QuorumConfig;
+import io.odradek.controller.image.config.HostPort;
+import io.odradek.controller.image.config.Listener;
+import io.odradek.controller.image.config.NodeKeys;
+import io.odradek.controller.server.ControllerEndpoint;
+import io.odradek.log.dir.InitialVoters;
+import io.odradek.log.io.Disk;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What this node knows of the controllers at its start.
+ *
+ * <p>The voters are fixed where {@code controller.quorum.voters} says so, unless the metadata
+ * directory was formatted with initial voters: then, and where the key is not set, they come and go
+ * (KIP-853), and the log tells them.
+ *
+ * @param voters the fixed ones, or those the directory was formatted with
+ * @param addresses where a controller may be found
+ */
+record QuorumBootstrap(boolean dynamic, List<QuorumConfig.Member> voters, List<HostPort> addresses) {
+
+    static QuorumBootstrap of(Disk disk, NodeTopology plan) throws StartupException {
+        if (!plan.controller()) {
+            return new QuorumBootstrap(plan.voters().isEmpty(), staticVoters(plan), configured(plan));
+        }
+        Optional<InitialVoters> formatted;
+        try {
+            formatted = InitialVoters.read(disk, plan.metadataDir());
+        } catch (IOException e) {
+            throw new StartupException(String.valueOf(e.getMessage()), e);
+        }
+        if (formatted.isEmpty() && !plan.voters().isEmpty()) {
+            return new QuorumBootstrap(false, staticVoters(plan), configured(plan));
+        }
+        List<QuorumConfig.Member> initial = formatted.stream()
+                .flatMap(initialVoters -> initialVoters.voters().stream())
+                .map(v -> new QuorumConfig.Member(v.id(), v.directoryId(), v.host(), v.port()))
+                .toList();
+        return new QuorumBootstrap(true, initial, dynamicAddresses(plan, initial));
+    }
+
+    private static List<QuorumConfig.Member> staticVoters(NodeTopology plan) {
+        return plan.voters().stream()
+                .map(v -> new QuorumConfig.Member(
+                        v.id(), v.address().host(), v.address().port()))
+                .toList();
+    }
+
+    private static List<HostPort> configured(NodeTopology plan) {
+        Set<HostPort> addresses = new LinkedHashSet<>(plan.bootstrap());
+        plan.voters().forEach(v -> addresses.add(v.address()));
+        return List.copyOf(addresses);
+    }
+
+    /** The controller in this process first: it knows, whether it votes or observes. */
+    private static List<HostPort> dynamicAddresses(NodeTopology plan, List<QuorumConfig.Member> initial) {
+        Set<HostPort> addresses = new LinkedHashSet<>();
+        plan.controllerListener()
+                .map(Listener::address)
+                .ifPresent(own -> addresses.add(own.isWildcard() ? new HostPort("localhost", own.port()) : own));
+        addresses.addAll(configured(plan));
+        initial.forEach(v -> addresses.add(new HostPort(v.host(), v.port())));
+        return List.copyOf(addresses);
+    }
+
+    /** This node's place in it. */
+    QuorumConfig config(NodeTopology plan, UUID directoryId, boolean autoJoin) {
+        HostPort own = plan.controllerAddress().orElseThrow();
+        String listener = plan.controllerListener().orElseThrow().name();
+        if (!dynamic) {
+            return QuorumConfig.staticQuorum(plan.nodeId(), voters, listener);
+        }
+        return QuorumConfig.dynamic(
+                directoryId,
+                voters,
+                configured(plan).stream()
+                        .map(a -> new ControllerEndpoint(a.host(), a.port()))
+                        .toList(),
+                new ControllerEndpoint(own.host(), own.port()),
+                listener,
+                autoJoin);
+    }
+
+    /** Whom to ask first: the controller in this process, if there is one. */
+    int firstAddressIndex(NodeTopology plan) {
+        if (plan.controller() && dynamic) {
+            return 0;
+        }
+        for (QuorumConfig.Member voter : voters) {
+            if (voter.id() == plan.nodeId()) {
+                return addresses.indexOf(new HostPort(voter.host(), voter.port()));
+            }
+        }
+        return Math.floorMod(plan.nodeId(), addresses.size());
+    }
+
+    /** A way to the active controller, whose answers come on {@code shard}. */
+    GrpcControlTransport connect(Shard shard, BrokerConfig config, NodeTopology plan, NodeTls nodeTls) {
+        return new GrpcControlTransport(
+                shard,
+                addresses(),
+                firstAddressIndex(plan),
+                config.get(NodeKeys.QUORUM_REQUEST_TIMEOUT_MS),
+                config.get(NodeKeys.QUORUM_BACKOFF_MS),
+                nodeTls.controllers().channelCredentials());
+    }
+}

@@ -1,0 +1,43 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.api.InternalTopicCreator;
+import io.odradek.broker.api.StreamsTopicCreator;
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.queue.ShareTopicCreation;
+import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopicConfig;
+import java.util.List;
+
+/**
+ * Creates the topics of share groups.
+ *
+ * @param context in whose name: the broker's
+ */
+record ShareTopicCreator(
+        RequestContext context,
+        MetadataView metadata,
+        InternalTopicCreator internal,
+        InternalTopicCreator.TopicSpec stateTopic,
+        StreamsTopicCreator wanted)
+        implements ShareTopicCreation {
+    private static final int CONTROLLER_DECIDES = -1;
+
+    @Override
+    public void createStateTopic() {
+        internal.create(context, stateTopic, metadata.current().brokers().size());
+    }
+
+    @Override
+    public void createDeadLetterTopic(String name) {
+        wanted.create(
+                context,
+                List.of(CreatableTopic.builder()
+                        .name(name)
+                        .numPartitions(CONTROLLER_DECIDES)
+                        .replicationFactor((short) CONTROLLER_DECIDES)
+                        .configs(List.of(new CreatableTopicConfig(TopicKeys.DEAD_LETTER_QUEUE_ENABLE.name(), "true")))
+                        .build()));
+    }
+}

@@ -1,0 +1,117 @@
+package io.odradek.broker.app;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.config.InternalClientConfig;
+import io.odradek.broker.config.TlsConfigurer;
+import io.odradek.broker.http.HttpListener;
+import io.odradek.broker.tls.HttpsServerTls;
+import io.odradek.controller.ControllerNode;
+import io.odradek.controller.image.config.ConfigException;
+import io.odradek.controller.image.config.HostPort;
+import io.odradek.controller.image.config.OperationKeys;
+import io.odradek.log.io.Disk;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code console.listener}: who may come in, and the web console behind it from its first visitor on. Thread-safe. */
+final class WebConsoleServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WebConsoleServer.class);
+    private static final Pattern ADDRESS = Pattern.compile("(?i)(?:http(s)?://)?(.*?)/?", Pattern.DOTALL);
+
+    private final LazyWebConsole lazyConsole;
+    private final HttpListener port;
+    private final Thread certificateReloader;
+
+    private WebConsoleServer(LazyWebConsole lazyConsole, HostPort address, @Nullable HttpsServerTls tls) throws IOException {
+        this.lazyConsole = lazyConsole;
+        this.port = HttpListener.open(
+                address, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
+        this.certificateReloader = NodeTls.startReloader(tls == null ? List.of() : List.of(tls.keys()));
+    }
+
+    /** Empty where none is wanted or can be had: a node does its work without one, too. */
+    static Optional<WebConsoleServer> open(
+            BrokerConfig config,
+            NodeTopology plan,
+            @Nullable BrokerRole broker,
+            @Nullable ControllerNode controller,
+            HostedTools tools,
+            Disk disk) {
+        Matcher address = ADDRESS.matcher(config.get(OperationKeys.CONSOLE_LISTENER));
+        if (!address.matches() || address.group().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            HostPort configured = HostPort.parse(address.group(2));
+            // Looked up once: what is judged is what is bound.
+            InetAddress host = InetAddress.getByName(configured.host().isEmpty() ? "0.0.0.0" : configured.host());
+            LazyWebConsole.ClientSource clientSource;
+            if (broker == null) {
+                clientSource = new ControllerConsoleClientSource(config, Objects.requireNonNull(controller));
+            } else {
+                InternalClientConfig client = broker.internalClient(OperationKeys.CONSOLE_CLIENT, true);
+                LazyWebConsole.requireAuthenticationOrLoopback(host.isLoopbackAddress(), client);
+                clientSource = () -> Optional.of(client);
+            }
+            HttpsServerTls tls = address.group(1) == null ? null : HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk);
+            if (tls == null && !host.isLoopbackAddress()) {
+                LOG.warn(
+                        "Passwords reach the console unencrypted: write console.listener=https://{}, unless a proxy before it encrypts.",
+                        configured);
+            }
+            var opened = new WebConsoleServer(
+                    new LazyWebConsole(clientSource, host.isLoopbackAddress(), loader(tools, plan.nodeId())),
+                    new HostPort(host.getHostAddress(), configured.port()),
+                    tls);
+            LOG.info(
+                    "The console is at {}://{}/",
+                    tls == null ? "http" : "https",
+                    new HostPort(configured.isWildcard() ? "localhost" : configured.host(), opened.port.port()));
+            return Optional.of(opened);
+        } catch (IOException | StartupException | ConfigException | IllegalArgumentException e) {
+            LOG.warn("There is no console at console.listener={}: {}", address.group(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        HttpHandler console;
+        try {
+            console = lazyConsole.console();
+        } catch (IOException e) {
+            HttpListener.respond(exchange, 503, "The console cannot start: " + e.getMessage() + "\n");
+            return;
+        }
+        console.handle(exchange);
+    }
+
+    private static LazyWebConsole.Loader loader(HostedTools tools, int nodeId) {
+        return (client, settings) -> tools.create(
+                "web.WebConsole",
+                HttpHandler.class,
+                settings,
+                Map.of(
+                        "node.id", String.valueOf(nodeId),
+                        "sign.in", String.valueOf(client.needsPassword()),
+                        "sasl.mechanisms", String.join(",", client.mechanisms())));
+    }
+
+    @Override
+    public void close() {
+        certificateReloader.interrupt();
+        port.close();
+        lazyConsole.close();
+    }
+}

@@ -1,0 +1,94 @@
+package io.odradek.broker.coordinator.group;
+
+import io.odradek.broker.coordinator.group.classic.ClassicGroup;
+import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
+import io.odradek.broker.coordinator.group.offsets.OffsetTable;
+import io.odradek.broker.coordinator.group.shared.Group;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.DescribeGroupsResponse;
+import io.odradek.wire.message.ListGroupsRequest;
+import io.odradek.wire.message.ListGroupsResponse.ListedGroup;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What operators ask of groups of whatever kind. */
+final class GroupAdministration {
+    /** Since KIP-1043 a group that is not there is an error; before, it was shown as dead. */
+    private static final int GROUP_NOT_FOUND_VERSION = 6;
+
+    private final GroupTable groups;
+    private final OffsetTable offsets;
+    private final ClassicProtocol classic;
+
+    GroupAdministration(GroupTable groups, OffsetTable offsets, ClassicProtocol classic) {
+        this.groups = groups;
+        this.offsets = offsets;
+        this.classic = classic;
+    }
+
+    List<ListedGroup> list(ListGroupsRequest request) {
+        Set<String> states = lowerCase(request.statesFilter());
+        Set<String> types = lowerCase(request.typesFilter());
+        return groups.all().stream()
+                .filter(group -> matches(states, group.stateName()))
+                .filter(group -> matches(types, group.type().displayName()))
+                .map(group -> new ListedGroup(
+                        group.groupId(),
+                        group.protocolType(),
+                        group.stateName(),
+                        group.type().displayName()))
+                .toList();
+    }
+
+    private static Set<String> lowerCase(List<String> filter) {
+        return filter.stream().map(s -> s.strip().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+    }
+
+    private static boolean matches(Set<String> filter, String value) {
+        return filter.isEmpty() || filter.contains(value.toLowerCase(Locale.ROOT));
+    }
+
+    DescribeGroupsResponse.DescribedGroup describe(RequestOrigin from, String groupId) {
+        Group group = groups.find(groupId);
+        if (group instanceof ClassicGroup it) {
+            return classic.describe(it);
+        }
+        var missing =
+                DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId).groupState("Dead");
+        if (from.apiVersion() >= GROUP_NOT_FOUND_VERSION) {
+            missing.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
+                    .errorMessage(
+                            group == null
+                                    ? "Group " + groupId + " not found."
+                                    : "Group " + groupId + " is not a classic group.");
+        }
+        return missing.build();
+    }
+
+    ErrorCode delete(String groupId, CoordinatorEffects out) {
+        Group group = groups.find(groupId);
+        if (group == null) {
+            return ErrorCode.GROUP_ID_NOT_FOUND;
+        }
+        if (!group.isEmpty()) {
+            return ErrorCode.NON_EMPTY_GROUP;
+        }
+        offsets.tombstones(groupId).forEach(out::append);
+        remove(group, out);
+        return ErrorCode.NONE;
+    }
+
+    /** Takes an empty group out of the table and its records out of the log. */
+    void remove(Group group, CoordinatorEffects out) {
+        group.tombstones().forEach(out::append);
+        if (group instanceof ClassicGroup it) {
+            classic.discard(it, out);
+        }
+        groups.remove(group.groupId());
+    }
+}

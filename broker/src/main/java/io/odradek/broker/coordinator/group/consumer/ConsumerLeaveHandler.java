@@ -1,0 +1,56 @@
+package io.odradek.broker.coordinator.group.consumer;
+
+import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.ClusterImage;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Members that leave a group: of their own will, for good or for a while, or because their session
+ * has ended.
+ */
+final class ConsumerLeaveHandler {
+    private final GroupTable groups;
+    private final ConsumerRebalancer rebalancer;
+    private final ConsumerMemberTimers timers;
+    private final ConsumerGroupDowngrade downgrade;
+
+    ConsumerLeaveHandler(GroupTable groups, ConsumerRebalancer rebalancer, ConsumerMemberTimers timers, ConsumerGroupDowngrade downgrade) {
+        this.groups = groups;
+        this.rebalancer = rebalancer;
+        this.timers = timers;
+        this.downgrade = downgrade;
+    }
+
+    /** Their partitions are free from now on. */
+    void remove(ConsumerGroup group, List<ConsumerGroupMember> members, ClusterImage image, StepTime now, CoordinatorEffects out) {
+        for (ConsumerGroupMember member : members) {
+            ConsumerGroupRecords.memberTombstones(group.groupId(), member.id()).forEach(out::append);
+            timers.cancel(group.groupId(), member.id());
+        }
+        if (downgrade.isDue(group)) {
+            downgrade.convert(group, image, now, out);
+        } else if (!members.isEmpty()) {
+            rebalancer.onMembersRemoved(group, image, now, out);
+        }
+    }
+
+    void expire(String groupId, String memberId, ClusterImage image, StepTime now, CoordinatorEffects out) {
+        if (groups.find(groupId) instanceof ConsumerGroup group) {
+            @Nullable ConsumerGroupMember member = group.find(memberId);
+            if (member != null) {
+                remove(group, List.of(member), image, now, out);
+            }
+        }
+    }
+
+    /** A static member restarts: nobody else gets its partitions until its session ends. */
+    void leaveTemporarily(ConsumerGroup group, ConsumerGroupMember member, StepTime now, CoordinatorEffects out) {
+        out.append(
+                ConsumerGroupRecords.current(group.groupId(), member.id(), member.current().leaveTemporarily()));
+        timers.updateRevocationTimer(group, member, now);
+        timers.renewSession(group, member, now);
+    }
+}

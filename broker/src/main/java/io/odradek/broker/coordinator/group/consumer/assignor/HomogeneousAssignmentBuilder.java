@@ -1,0 +1,129 @@
+package io.odradek.broker.coordinator.group.consumer.assignor;
+
+import static java.util.Objects.requireNonNull;
+
+import io.odradek.broker.coordinator.group.consumer.assignor.GroupSpec.MemberSpec;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Shares among members that all subscribe to the same topics, in time proportional to partitions
+ * and members: each keeps what it had up to its share, the rest goes round among those that lack.
+ */
+final class HomogeneousAssignmentBuilder {
+    private static final class MemberQuota {
+        final MemberSpec member;
+        final PartitionSet kept;
+        final PartitionSet.Builder partitions = PartitionSet.builder();
+        int remaining;
+
+        MemberQuota(MemberSpec member, PartitionSet kept) {
+            this.member = member;
+            this.kept = kept;
+        }
+    }
+
+    private final GroupSpec group;
+    private final Map<UUID, boolean[]> taken = new HashMap<>();
+    private final List<MemberQuota> quotas = new ArrayList<>();
+
+    HomogeneousAssignmentBuilder(GroupSpec group) {
+        this.group = group;
+    }
+
+    Map<String, PartitionSet> assign() {
+        if (group.members().isEmpty()) {
+            return Map.of();
+        }
+        int total = 0;
+        for (UUID topic : group.members().getFirst().topics()) {
+            int count = group.partitionCounts().getOrDefault(topic, 0);
+            taken.put(topic, new boolean[count]);
+            total += count;
+        }
+        for (MemberSpec member : group.members()) {
+            quotas.add(new MemberQuota(member, claimExisting(member.current())));
+        }
+        keep(total);
+        assignRemaining();
+        Map<String, PartitionSet> result = new LinkedHashMap<>();
+        for (MemberQuota quota : quotas) {
+            result.put(quota.member.memberId(), quota.partitions.build());
+        }
+        return result;
+    }
+
+    /** Marks them as taken, too, so that no two members keep the same. */
+    private PartitionSet claimExisting(PartitionSet current) {
+        PartitionSet.Builder existing = PartitionSet.builder();
+        current.forEach((topic, partition) -> {
+            boolean[] of = taken.get(topic);
+            if (of != null && partition < of.length && !of[partition]) {
+                of[partition] = true;
+                existing.add(topic, partition);
+            }
+        });
+        return existing.build();
+    }
+
+    /** Who has more than the least share may keep one more, as long as there are such to give. */
+    private void keep(int total) {
+        int minQuota = total / quotas.size();
+        int remainder = total % quotas.size();
+        for (MemberQuota quota : quotas) {
+            quota.remaining = minQuota;
+            if (quota.kept.size() > minQuota && remainder > 0) {
+                quota.remaining++;
+                remainder--;
+            }
+        }
+        for (MemberQuota quota : quotas) {
+            if (remainder > 0 && quota.remaining == minQuota) {
+                quota.remaining++;
+                remainder--;
+            }
+        }
+        for (MemberQuota quota : quotas) {
+            quota.kept.forEach((topic, partition) -> {
+                if (quota.remaining > 0) {
+                    quota.remaining--;
+                    quota.partitions.add(topic, partition);
+                } else {
+                    of(topic)[partition] = false;
+                }
+            });
+        }
+    }
+
+    /** One by one in turn, so that each topic spreads over the members. */
+    private void assignRemaining() {
+        ArrayDeque<MemberQuota> unfilled = new ArrayDeque<>();
+        for (MemberQuota quota : quotas) {
+            if (quota.remaining > 0) {
+                unfilled.add(quota);
+            }
+        }
+        for (UUID topic : new TreeSet<>(taken.keySet())) {
+            boolean[] of = of(topic);
+            for (int partition = 0; partition < of.length; partition++) {
+                if (!of[partition]) {
+                    MemberQuota quota = unfilled.remove();
+                    quota.partitions.add(topic, partition);
+                    if (--quota.remaining > 0) {
+                        unfilled.add(quota);
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean[] of(UUID topic) {
+        return requireNonNull(taken.get(topic));
+    }
+}

@@ -1,0 +1,82 @@
+package io.odradek.broker.coordinator.group.offsets;
+
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.ImageDelta.TopicDelta;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Removes the committed offsets of deleted topics, in turns of bounded work. Those of a topic that
+ * was created anew under the same name stay.
+ */
+public final class DeletedTopicOffsetCleaner {
+    private static final int GROUPS_PER_SLICE = 10_000;
+    private static final int TOMBSTONES_PER_SLICE = 1_000;
+
+    private enum Key {
+        TURN
+    }
+
+    private record Work(List<TopicDelta> topics, Deque<String> groupIds) {}
+
+    private final OffsetTable table;
+    private final CoordinatorTimers timers;
+    private final Deque<Work> pending = new ArrayDeque<>();
+
+    public DeletedTopicOffsetCleaner(OffsetTable table, CoordinatorTimers timers) {
+        this.table = table;
+        this.timers = timers;
+    }
+
+    public void onMetadata(ImageDelta delta, StepTime now, CoordinatorEffects out) {
+        List<TopicDelta> removed = delta.topics().values().stream()
+                .filter(topic -> topic.kind() == ImageDelta.Kind.REMOVED)
+                .toList();
+        if (removed.isEmpty()) {
+            return;
+        }
+        pending.add(new Work(removed, new ArrayDeque<>(table.groupIds())));
+        if (!timers.isSet(Key.TURN)) {
+            runSlice(now, out);
+        }
+    }
+
+    private void runSlice(StepTime now, CoordinatorEffects out) {
+        int groups = 0;
+        int tombstones = 0;
+        while (!pending.isEmpty()) {
+            Work work = pending.element();
+            while (!work.groupIds.isEmpty()) {
+                if (groups++ >= GROUPS_PER_SLICE || tombstones >= TOMBSTONES_PER_SLICE) {
+                    timers.set(Key.TURN, now.monotonicMs() + 1, this::runSlice);
+                    return;
+                }
+                List<CoordinatorRecord> removed = tombstones(work.groupIds.remove(), work.topics);
+                tombstones += removed.size();
+                removed.forEach(out::append);
+            }
+            pending.remove();
+        }
+    }
+
+    /** One group's offsets of what was deleted at once are few enough to be one piece of work. */
+    private List<CoordinatorRecord> tombstones(String groupId, List<TopicDelta> topics) {
+        List<CoordinatorRecord> removed = new ArrayList<>();
+        Map<String, Map<Integer, CommittedOffset>> committed = table.of(groupId);
+        for (TopicDelta topic : topics) {
+            committed.getOrDefault(topic.name(), Map.of()).forEach((partition, offset) -> {
+                if (!offset.isForOtherTopicId(topic.id())) {
+                    removed.add(OffsetTable.tombstone(groupId, topic.name(), partition));
+                }
+            });
+        }
+        return removed;
+    }
+}

@@ -1,0 +1,221 @@
+package io.odradek.broker.coordinator.group.share;
+
+import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.group.shared.MetadataHash;
+import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.shared.ShareGroupSettings;
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+import io.odradek.wire.coordinator.ShareGroupCurrentMemberAssignmentKey;
+import io.odradek.wire.coordinator.ShareGroupCurrentMemberAssignmentValue;
+import io.odradek.wire.coordinator.ShareGroupMemberMetadataKey;
+import io.odradek.wire.coordinator.ShareGroupMemberMetadataValue;
+import io.odradek.wire.coordinator.ShareGroupMetadataKey;
+import io.odradek.wire.coordinator.ShareGroupMetadataValue;
+import io.odradek.wire.coordinator.ShareGroupTargetAssignmentMemberKey;
+import io.odradek.wire.coordinator.ShareGroupTargetAssignmentMemberValue;
+import io.odradek.wire.coordinator.ShareGroupTargetAssignmentMetadataKey;
+import io.odradek.wire.coordinator.ShareGroupTargetAssignmentMetadataValue;
+import io.odradek.wire.message.ShareGroupHeartbeatRequest;
+import io.odradek.wire.message.ShareGroupHeartbeatResponse;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The one request of a share group's member: it joins, stays and leaves. */
+final class ShareHeartbeatProcessor {
+    private static final int JOIN = 0;
+    private static final int LEAVE = -1;
+
+    private record Session(String groupId, String memberId) {}
+
+    private final ShareGroupSettings settings;
+    private final GroupTable groups;
+    private final CoordinatorTimers timers;
+
+    ShareHeartbeatProcessor(ShareGroupSettings settings, GroupTable groups, CoordinatorTimers timers) {
+        this.settings = settings;
+        this.groups = groups;
+        this.timers = timers;
+    }
+
+    /** @throws GroupException if it is refused; nothing has changed then */
+    ShareGroupHeartbeatResponse heartbeat(
+            RequestOrigin from, ShareGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
+        check(request);
+        String id = request.memberId();
+        if (request.memberEpoch() == JOIN) {
+            groups.checkJoin(request.groupId(), id, null, request.size(from.apiVersion()));
+        } else if (request.memberEpoch() != LEAVE && request.subscribedTopicNames() != null) {
+            groups.memory().checkUpdate(request.groupId(), request.size(from.apiVersion()));
+        }
+        ShareGroup group = request.memberEpoch() == JOIN ? groupToJoin(request, out) : validatedGroup(request);
+        var response = ShareGroupHeartbeatResponse.builder().memberId(id);
+        if (request.memberEpoch() == LEAVE) {
+            remove(group, id, now, out);
+            return response.memberEpoch(LEAVE).build();
+        }
+        @Nullable ShareMember before = group.members().get(id);
+        ShareGroupMemberMetadataValue previous = (before == null ? ShareMember.NEW : before).metadata();
+        var updated = new ShareGroupMemberMetadataValue(
+                request.rackId() == null ? previous.rackId() : request.rackId(),
+                from.clientId(),
+                from.clientHost(),
+                Objects.requireNonNullElse(request.subscribedTopicNames(), previous.subscribedTopicNames()));
+        if (!updated.equals(previous)) {
+            out.append(CoordinatorRecord.of(new ShareGroupMemberMetadataKey(group.groupId(), id), updated, 0));
+        }
+        rebalance(group, !updated.subscribedTopicNames().equals(previous.subscribedTopicNames()), image, now, out);
+        ShareMember member = member(group, id);
+        if (member.epoch() != group.assignmentEpoch()) {
+            var key = new ShareGroupCurrentMemberAssignmentKey(group.groupId(), id);
+            out.append(CoordinatorRecord.of(key, member.reconciled(group.assignmentEpoch()), 0));
+        }
+        renewSession(group, id, image, now);
+        if (request.memberEpoch() != group.assignmentEpoch() || request.subscribedTopicNames() != null) {
+            response.assignment(new ShareGroupHeartbeatResponse.Assignment(member.target().topicPartitions().stream()
+                    .map(topic -> new ShareGroupHeartbeatResponse.TopicPartitions(topic.topicId(), topic.partitions()))
+                    .toList()));
+        }
+        return response.memberEpoch(group.assignmentEpoch())
+                .heartbeatIntervalMs(settings.heartbeatIntervalMs().of(image, group.groupId()))
+                .build();
+    }
+
+    private static void check(ShareGroupHeartbeatRequest request) {
+        @Nullable List<String> topics = request.subscribedTopicNames();
+        if (request.groupId().isBlank() || request.memberId().isBlank()) {
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "A heartbeat needs the ids of a group and a member.");
+        }
+        if (request.rackId() != null && request.rackId().isBlank()) {
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "The rack id must be null or not empty.");
+        }
+        if (request.memberEpoch() < LEAVE) {
+            throw new GroupException(
+                    ErrorCode.INVALID_REQUEST, "There is no member epoch " + request.memberEpoch() + ".");
+        }
+        if (request.memberEpoch() == JOIN && (topics == null || topics.isEmpty())) {
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "Who joins a share group must subscribe to a topic.");
+        }
+    }
+
+    private ShareGroup groupToJoin(ShareGroupHeartbeatRequest request, CoordinatorEffects out) {
+        ShareGroup group = findOrCreate(request.groupId(), out);
+        if (group.size() >= settings.maxSize() && !group.members().containsKey(request.memberId())) {
+            throw new GroupException(
+                    ErrorCode.GROUP_MAX_SIZE_REACHED,
+                    "Share group %s has %d members, as many as group.share.max.size allows."
+                            .formatted(group.groupId(), group.size()));
+        }
+        return group;
+    }
+
+    /** @throws GroupException if the id is that of another kind of group */
+    ShareGroup findOrCreate(String groupId, CoordinatorEffects out) {
+        if (groups.find(groupId) == null) {
+            groups.memory().checkNewGroup(groupId);
+            out.append(epoch(groupId, 1, 0));
+            out.append(assignmentEpoch(groupId, 1, 0));
+        }
+        return find(groupId);
+    }
+
+    /** @throws GroupException if there is no such share group */
+    ShareGroup find(String groupId) {
+        return switch (groups.find(groupId)) {
+            case ShareGroup group -> group;
+            case null -> throw new GroupException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.");
+            default ->
+                throw new GroupException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a share group.");
+        };
+    }
+
+    private ShareGroup validatedGroup(ShareGroupHeartbeatRequest request) {
+        if (groups.find(request.groupId()) == null) {
+            // Told that the group is missing, a consumer would end; so it joins again.
+            throw unknown(request.groupId(), request.memberId());
+        }
+        ShareGroup group = find(request.groupId());
+        ShareGroupCurrentMemberAssignmentValue current =
+                member(group, request.memberId()).current();
+        int sentEpoch = request.memberEpoch();
+        if (sentEpoch != LEAVE && sentEpoch != current.memberEpoch() && sentEpoch != current.previousMemberEpoch()) {
+            throw new GroupException(
+                    ErrorCode.FENCED_MEMBER_EPOCH,
+                    "The member is at epoch %d, not %d: it has to join again.".formatted(current.memberEpoch(), sentEpoch));
+        }
+        return group;
+    }
+
+    private static ShareMember member(ShareGroup group, String id) {
+        @Nullable ShareMember member = group.members().get(id);
+        if (member == null) {
+            throw unknown(group.groupId(), id);
+        }
+        return member;
+    }
+
+    private static GroupException unknown(String groupId, String id) {
+        return new GroupException(
+                ErrorCode.UNKNOWN_MEMBER_ID, "Member %s is not a member of group %s.".formatted(id, groupId));
+    }
+
+    /** Changes of topics wait for the next heartbeat, for nobody could learn of them earlier. */
+    private void rebalance(ShareGroup group, boolean bumpEpoch, ClusterImage image, StepTime now, CoordinatorEffects out) {
+        if (bumpEpoch || (group.needsMetadataCheck(image) && metadataHash(group, image) != group.metadataHash())) {
+            ShareGroupTopics.add(group, group.subscriptions(), image, out);
+            out.append(epoch(group.groupId(), group.epoch() + 1, metadataHash(group, image)));
+        }
+        if (group.isAssignmentDue(settings.assignmentInterval(), image, now.wallMs())) {
+            SimpleAssignor.assign(group, image).forEach((id, partitions) -> {
+                if (!partitions.equals(member(group, id).target().topicPartitions())) {
+                    out.append(CoordinatorRecord.of(
+                            new ShareGroupTargetAssignmentMemberKey(group.groupId(), id),
+                            new ShareGroupTargetAssignmentMemberValue(List.copyOf(partitions)),
+                            0));
+                }
+            });
+            out.append(assignmentEpoch(group.groupId(), group.epoch(), now.wallMs()));
+        }
+    }
+
+    /** Also changes when an added partition becomes assignable. */
+    private static long metadataHash(ShareGroup group, ClusterImage image) {
+        return MetadataHash.of(group.subscriptions(), image)
+                + group.initializing().values().stream()
+                        .mapToLong(topic -> topic.partitions().size())
+                        .sum();
+    }
+
+    void renewSession(ShareGroup group, String id, ClusterImage image, StepTime now) {
+        timers.set(
+                new Session(group.groupId(), id),
+                now.monotonicMs() + settings.sessionTimeoutMs().of(image, group.groupId()),
+                (then, out) -> remove(group, id, then, out));
+    }
+
+    private void remove(ShareGroup group, String id, StepTime now, CoordinatorEffects out) {
+        timers.cancel(new Session(group.groupId(), id));
+        ShareMember.tombstones(group.groupId(), id).forEach(out::append);
+        out.append(epoch(group.groupId(), group.epoch() + 1, group.metadataHash()));
+        if (group.isEmpty()) {
+            out.append(assignmentEpoch(group.groupId(), group.epoch(), now.wallMs()));
+        }
+    }
+
+    private static CoordinatorRecord epoch(String groupId, int epoch, long hash) {
+        return CoordinatorRecord.of(new ShareGroupMetadataKey(groupId), new ShareGroupMetadataValue(epoch, hash), 0);
+    }
+
+    private static CoordinatorRecord assignmentEpoch(String groupId, int epoch, long wallMs) {
+        return CoordinatorRecord.of(
+                new ShareGroupTargetAssignmentMetadataKey(groupId),
+                new ShareGroupTargetAssignmentMetadataValue(epoch, wallMs),
+                0);
+    }
+}

@@ -1,0 +1,17 @@
+package io.odradek.broker.coordinator.group.streams;
+
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+
+/** What one step knows of the world, and where its records go. Each is replayed as it is appended. */
+record StepContext(ClusterImage image, StepTime now, CoordinatorEffects out) {
+    void append(CoordinatorRecord record) {
+        out.append(record);
+    }
+
+    long deadlineAfter(long delayMs) {
+        return now.monotonicMs() + delayMs;
+    }
+}

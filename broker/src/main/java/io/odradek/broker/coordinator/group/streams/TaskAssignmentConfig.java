@@ -1,0 +1,42 @@
+package io.odradek.broker.coordinator.group.streams;
+
+import io.odradek.broker.coordinator.group.shared.StreamsSettings;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.config.PerGroupKeys;
+import io.odradek.controller.image.config.ResourceKey;
+import io.odradek.wire.coordinator.StreamsGroupMetadataValue.LastAssignmentConfig;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings of one group that its assignment depends on.
+ *
+ * @param recoveryLag how many records a copy may lack and still count as warm
+ * @param tags in which the processes that have a task should differ
+ */
+record TaskAssignmentConfig(int standbys, int warmups, long recoveryLag, List<String> tags) {
+    static TaskAssignmentConfig of(StreamsSettings settings, ClusterImage image, String groupId) {
+        Map<String, String> overrides = image.configsOf(ConfigResource.group(groupId));
+        return new TaskAssignmentConfig(
+                settings.standbys().of(image, groupId),
+                settings.warmups().of(image, groupId),
+                value(overrides, PerGroupKeys.STREAMS_RECOVERY_LAG, settings.recoveryLag()),
+                value(overrides, PerGroupKeys.STREAMS_TAGS, settings.tags()));
+    }
+
+    private static <T> T value(Map<String, String> overrides, ResourceKey<T> key, T defaultValue) {
+        String text = overrides.get(key.name());
+        return text == null || key.key().problem(text).isPresent()
+                ? defaultValue
+                : key.key().parse(text);
+    }
+
+    /** As the group's record remembers them, so that a change is noticed. */
+    List<LastAssignmentConfig> stored() {
+        return List.of(
+                new LastAssignmentConfig("num.standby.replicas", Integer.toString(standbys)),
+                new LastAssignmentConfig("num.warmup.replicas", Integer.toString(warmups)),
+                new LastAssignmentConfig("rack.aware.assignment.tags", String.join(",", tags)));
+    }
+}

@@ -1,0 +1,58 @@
+package io.odradek.broker.coordinator.group.streams;
+
+import io.odradek.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What members have told of a group that no record keeps. A new coordinator begins without it. */
+final class TransientGroupState {
+    private final Map<String, TaskRestoreProgress> progress = new HashMap<>();
+    private @Nullable String shutdownRequestedBy;
+    private @Nullable StreamsGroupTopologyDescriptionUpdateRequest description;
+    private boolean descriptionRejected;
+
+    TaskRestoreProgress progressOf(String memberId) {
+        return progress.computeIfAbsent(memberId, _ -> new TaskRestoreProgress());
+    }
+
+    /** The request to shut down holds until the last member has gone. */
+    void removeMember(String memberId, boolean last) {
+        progress.remove(memberId);
+        if (last) {
+            shutdownRequestedBy = null;
+        }
+    }
+
+    void requestShutdown(String memberId) {
+        if (shutdownRequestedBy == null) {
+            shutdownRequestedBy = memberId;
+        }
+    }
+
+    Optional<String> shutdownRequestedBy() {
+        return Optional.ofNullable(shutdownRequestedBy);
+    }
+
+    Optional<StreamsGroupTopologyDescriptionUpdateRequest> description() {
+        return Optional.ofNullable(description);
+    }
+
+    boolean lacksDescription() {
+        return description == null && !descriptionRejected;
+    }
+
+    void setDescription(StreamsGroupTopologyDescriptionUpdateRequest sent) {
+        description = sent;
+    }
+
+    void rejectDescription() {
+        descriptionRejected = true;
+    }
+
+    void clearDescription() {
+        description = null;
+        descriptionRejected = false;
+    }
+}

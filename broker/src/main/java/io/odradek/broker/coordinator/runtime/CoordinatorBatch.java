@@ -1,0 +1,73 @@
+package io.odradek.broker.coordinator.runtime;
+
+import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.Compression;
+import io.odradek.log.batch.MalformedRecordException;
+import io.odradek.log.batch.Sequences;
+import io.odradek.log.partition.ProducerState;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Whole steps that will be one batch, and the answers that wait for it. Used once. */
+final class CoordinatorBatch {
+    private final BatchBuilder batch;
+    private final List<StepEffects.PendingReply<?>> responses = new ArrayList<>();
+
+    CoordinatorBatch(Compression compression) {
+        batch = new BatchBuilder().compression(compression);
+    }
+
+    /**
+     * @param known what the log knows of the producer
+     */
+    static CoordinatorBatch transactional(TransactionalWriter writer, @Nullable ProducerState known, Compression compression) {
+        int sequence = 0;
+        if (known != null && known.epoch() == writer.producerEpoch() && known.lastSequence() >= 0) {
+            sequence = Sequences.plus(known.lastSequence(), 1);
+        }
+        CoordinatorBatch result = new CoordinatorBatch(compression);
+        result.batch
+                .producer(writer.producerId(), writer.producerEpoch(), sequence)
+                .transactional();
+        return result;
+    }
+
+    void add(List<CoordinatorRecord> step, long wallMs) {
+        for (CoordinatorRecord record : step) {
+            batch.add(wallMs, record.keyBytes(), record.valueBytes());
+        }
+    }
+
+    void respondAfterCommit(List<StepEffects.PendingReply<?>> step) {
+        responses.addAll(step);
+    }
+
+    List<StepEffects.PendingReply<?>> responses() {
+        return responses;
+    }
+
+    boolean isEmpty() {
+        return batch.count() == 0;
+    }
+
+    /** Whether what follows belongs into another batch. */
+    boolean isFull() {
+        return batch.sizeInBytes() >= CoordinatorRuntimeSettings.BATCH_BYTES;
+    }
+
+    /** Not compressed where this process cannot load the codec: groups must go on. */
+    ByteBuffer build() {
+        try {
+            return batch.build();
+        } catch (MalformedRecordException e) {
+            if (!e.isForWantOfCodec()) {
+                throw e;
+            }
+            return batch.compression(Compression.NONE).build();
+        }
+    }
+}

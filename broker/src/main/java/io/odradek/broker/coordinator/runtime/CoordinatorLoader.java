@@ -1,0 +1,198 @@
+package io.odradek.broker.coordinator.runtime;
+
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.log.partition.ReadOutcome;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a coordinator's log from its start to its end: chunk after chunk on I/O threads, replayed
+ * on the shard in slices so short that others hardly notice. Confined to the shard.
+ *
+ * <p>A follower reads on again and again ({@link StandbyCoordinators}), and a leader finishes that.
+ */
+final class CoordinatorLoader<S extends CoordinatorStateMachine> {
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int CLOCK_EVERY = 64;
+
+    /** A log, as far as it may be replayed. */
+    interface Source {
+        long end();
+
+        /** At least one batch however large; called right after {@link #end} has said that there is one. */
+        ReadOutcome read(long offset, int bytesMax) throws LogException;
+    }
+
+    /** What came of it. */
+    interface Listener<S extends CoordinatorStateMachine> {
+        void loaded(S machine, CoordinatorLoader<S> statistics);
+
+        /** The reason names the offset. */
+        void failed(String reason);
+    }
+
+    private record Run<S extends CoordinatorStateMachine>(Source log, Listener<S> listener) {}
+
+    private final Shard shard;
+    private final Executor io;
+    private final CoordinatorKind<S> kind;
+    private final int chunkBytes;
+    private final S machine;
+    private final NonBlockingReader reader = new NonBlockingReader();
+    private long offset;
+
+    /** Null while it rests at the end. */
+    private @Nullable Run<S> run;
+
+    private long startedNanos;
+    private boolean cancelled;
+    private long records;
+    private long unknown;
+    private long bytes;
+
+    /** @param start where the log starts */
+    CoordinatorLoader(Shard shard, Executor io, CoordinatorKind<S> kind, int chunkBytes, long start) {
+        this.shard = shard;
+        this.io = io;
+        this.kind = kind;
+        this.chunkBytes = chunkBytes;
+        this.machine = kind.machines().get();
+        this.offset = start;
+    }
+
+    /** To the end of {@code log}, which goes on from what was read before. Its figures count from here. */
+    void readToEnd(Source log, Listener<S> listener) {
+        boolean idle = run == null;
+        run = new Run<>(log, listener);
+        startedNanos = shard.nanoTime();
+        records = 0;
+        unknown = 0;
+        bytes = 0;
+        if (idle) {
+            next();
+        }
+    }
+
+    /** Whether there was nothing to read. */
+    boolean isEmpty() {
+        return bytes == 0;
+    }
+
+    /** The offset to read next. */
+    long offset() {
+        return offset;
+    }
+
+    void cancel() {
+        cancelled = true;
+    }
+
+    /** Reads the next chunk, or ends. */
+    private void next() {
+        if (cancelled || run == null) {
+            return;
+        }
+        Source log = run.log;
+        Listener<S> listener = run.listener;
+        if (offset >= log.end()) {
+            run = null;
+            listener.loaded(machine, this);
+            return;
+        }
+        try {
+            switch (reader.tryRead(() -> log.read(offset, chunkBytes))) {
+                case LogSlice slice -> {
+                    long next = slice.nextOffset();
+                    io.execute(() -> decode(slice, next));
+                }
+                case ReadOutcome.Empty(long at) -> listener.failed("nothing can be read at offset " + at);
+                case ReadOutcome.OutOfRange(long start, long end) -> {
+                    if (start > offset) {
+                        offset = start;
+                        shard.execute(this::next);
+                    } else {
+                        listener.failed("offset %d is not in the log, which ends at %d".formatted(offset, end));
+                    }
+                }
+            }
+        } catch (PageCacheMissException miss) {
+            io.execute(() -> {
+                miss.prefetch();
+                shard.execute(this::next);
+            });
+        } catch (LogException e) {
+            listener.failed("offset %d cannot be read: %s".formatted(offset, e.getMessage()));
+        }
+    }
+
+    @SuppressWarnings("CatchingUnchecked") // Whatever it is, the coordinator must not just stop.
+    private void decode(LogSlice slice, long next) {
+        try {
+            CoordinatorLogChunk chunk = CoordinatorLogChunk.read(slice, kind.reader());
+            shard.execute(() -> replay(chunk, 0, next));
+        } catch (CoordinatorLoadException | RuntimeException e) {
+            shard.execute(() -> failed(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void failed(String reason) {
+        if (!cancelled && run != null) {
+            run.listener.failed(reason);
+        }
+    }
+
+    @SuppressWarnings("CatchingUnchecked") // A machine that trips over a record must not serve.
+    private void replay(CoordinatorLogChunk chunk, int from, long next) {
+        if (cancelled) {
+            return;
+        }
+        List<CoordinatorLogChunk.Entry> entries = chunk.entries();
+        long until = shard.nanoTime() + SLICE_NANOS;
+        int at = from;
+        try {
+            while (at < entries.size()) {
+                replay(entries.get(at));
+                at++;
+                if (at % CLOCK_EVERY == 0 && shard.nanoTime() - until >= 0) {
+                    int rest = at;
+                    shard.execute(() -> replay(chunk, rest, next));
+                    return;
+                }
+            }
+        } catch (RuntimeException e) {
+            failed("the record at offset %d makes no sense: %s"
+                    .formatted(entries.get(at).offset(), e));
+            return;
+        }
+        records += entries.size();
+        unknown += chunk.unknown();
+        bytes += chunk.bytes();
+        offset = next;
+        next();
+    }
+
+    private void replay(CoordinatorLogChunk.Entry entry) {
+        switch (entry) {
+            case CoordinatorLogChunk.Plain(long _, CoordinatorRecord record) -> machine.replay(record);
+            case CoordinatorLogChunk.Transactional(long _, long producerId, CoordinatorRecord record) -> machine.replayTransactional(producerId, record);
+            case CoordinatorLogChunk.TransactionEnd(long _, long producerId, boolean commit) -> machine.onTransactionEnd(producerId, commit);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "%d records (%d bytes) in %d ms%s"
+                .formatted(
+                        records,
+                        bytes,
+                        TimeUnit.NANOSECONDS.toMillis(shard.nanoTime() - startedNanos),
+                        unknown == 0 ? "" : "; left alone " + unknown + " of unknown types");
+    }
+}

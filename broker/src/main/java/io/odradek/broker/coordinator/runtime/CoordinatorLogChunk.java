@@ -1,0 +1,143 @@
+package io.odradek.broker.coordinator.runtime;
+
+import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.LogRecord;
+import io.odradek.log.batch.MalformedRecordException;
+import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.batch.RecordIterator;
+import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.wire.codec.MalformedMessageException;
+import io.odradek.wire.codec.UnsupportedVersionException;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Some batches of a coordinator's log, read and taken apart. Made on an I/O thread, then handed to
+ * the shard.
+ *
+ * @param unknown records of types that are not known, left alone
+ */
+record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
+    private static final byte FORMAT = 2;
+
+    /** What stands at an offset. */
+    sealed interface Entry {
+        long offset();
+    }
+
+    record Plain(long offset, CoordinatorRecord record) implements Entry {}
+
+    /** A record of a producer's transaction. */
+    record Transactional(long offset, long producerId, CoordinatorRecord record) implements Entry {}
+
+    /** The end of a producer's transaction. */
+    record TransactionEnd(long offset, long producerId, boolean commit) implements Entry {}
+
+    /** Reads the slice and closes it. Blocks. */
+    static CoordinatorLogChunk read(LogSlice slice, CoordinatorKind.RecordReader reader) throws CoordinatorLoadException {
+        ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
+        try (slice) {
+            slice.copyTo(bytes);
+        } catch (IOException e) {
+            throw new CoordinatorLoadException("the disk does not give it: " + e.getMessage(), e);
+        }
+        return decode(bytes.flip(), slice.firstOffset(), reader);
+    }
+
+    /**
+     * @param from records before it are left out
+     */
+    static CoordinatorLogChunk decode(ByteBuffer bytes, long from, CoordinatorKind.RecordReader reader) throws CoordinatorLoadException {
+        List<Entry> entries = new ArrayList<>();
+        int unknown = 0;
+        BatchCursor cursor = new BatchCursor(bytes);
+        while (cursor.next()) {
+            RecordBatchView batch = cursor.view();
+            if (batch.lastOffset() < from) {
+                continue;
+            }
+            check(batch);
+            if (batch.isControl()) {
+                // Markers end transactions; other control records concern nobody here.
+                TransactionMarker.find(batch)
+                        .ifPresent(marker ->
+                                entries.add(new TransactionEnd(batch.baseOffset(), batch.producerId(), marker.commit())));
+                continue;
+            }
+            unknown += records(batch, from, reader, entries);
+        }
+        if (cursor.isMalformed() || cursor.remaining() > 0) {
+            throw new CoordinatorLoadException("the batch after " + last(entries, from) + " is cut off or malformed", null);
+        }
+        return new CoordinatorLogChunk(entries, unknown, bytes.limit());
+    }
+
+    private static long last(List<Entry> entries, long from) {
+        return entries.isEmpty() ? from : entries.getLast().offset();
+    }
+
+    private static void check(RecordBatchView batch) throws CoordinatorLoadException {
+        if (batch.magic() != FORMAT) {
+            throw new CoordinatorLoadException(
+                    "offset %d is of message format %d; coordinators write format 2"
+                            .formatted(batch.baseOffset(), batch.magic()),
+                    null);
+        }
+        if (!batch.isCrcValid()) {
+            throw new CoordinatorLoadException(
+                    "the checksum of the batch at offset %d does not fit its bytes".formatted(batch.baseOffset()),
+                    null);
+        }
+    }
+
+    private static int records(
+            RecordBatchView batch, long from, CoordinatorKind.RecordReader reader, List<Entry> entries)
+            throws CoordinatorLoadException {
+        int unknown = 0;
+        long at = batch.baseOffset();
+        try {
+            RecordIterator records = new RecordIterator(batch, CoordinatorRuntimeSettings.DECOMPRESSED_BYTES_MAX);
+            while (records.hasNext()) {
+                LogRecord record = records.next();
+                at = record.offset();
+                if (at < from) {
+                    continue;
+                }
+                Optional<CoordinatorRecord> decoded = decode(record, reader);
+                if (decoded.isEmpty()) {
+                    unknown++;
+                    continue;
+                }
+                entries.add(
+                        batch.isTransactional()
+                                ? new Transactional(at, batch.producerId(), decoded.get())
+                                : new Plain(at, decoded.get()));
+            }
+        } catch (MalformedRecordException | MalformedMessageException | UnsupportedVersionException e) {
+            throw new CoordinatorLoadException(
+                    "the record at or after offset %d cannot be read: %s".formatted(at, e.getMessage()), e);
+        }
+        return unknown;
+    }
+
+    private static Optional<CoordinatorRecord> decode(LogRecord record, CoordinatorKind.RecordReader reader)
+            throws CoordinatorLoadException {
+        @Nullable ByteBuffer key = record.key();
+        if (key == null) {
+            throw new CoordinatorLoadException("the record at offset " + record.offset() + " has no key", null);
+        }
+        @Nullable ByteBuffer value = record.value();
+        // A copy of its own: what a machine keeps of a value must not keep the whole chunk.
+        return reader.read(
+                key,
+                value == null
+                        ? null
+                        : ByteBuffer.allocate(value.remaining()).put(value).flip());
+    }
+}

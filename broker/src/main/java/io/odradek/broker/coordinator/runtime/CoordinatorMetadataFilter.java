@@ -1,0 +1,49 @@
+package io.odradek.broker.coordinator.runtime;
+
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.ImageDelta.Kind;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
+import io.odradek.controller.image.ImageDelta.TopicDelta;
+import io.odradek.controller.image.PartitionImage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which changes of the metadata may matter to a coordinator: topics that come and go, partitions
+ * that are added or moved, racks, configs of groups and brokers. Not who leads and who is in sync.
+ */
+final class CoordinatorMetadataFilter {
+    private CoordinatorMetadataFilter() {}
+
+    static boolean isRelevant(ImageDelta delta) {
+        return delta.configs().stream()
+                        .anyMatch(r -> r.type() == ConfigResource.Type.GROUP || r.type() == ConfigResource.Type.BROKER)
+                || delta.topics().values().stream().anyMatch(CoordinatorMetadataFilter::affectsCoordinators)
+                || delta.brokers().stream().anyMatch(id -> rackChanged(delta, id));
+    }
+
+    private static boolean affectsCoordinators(TopicDelta topic) {
+        if (topic.kind() != Kind.CHANGED) {
+            return true;
+        }
+        for (PartitionDelta partition : topic.partitions()) {
+            @Nullable PartitionImage before = partition.before();
+            @Nullable PartitionImage after = partition.after();
+            if (before == null || after == null || !before.replicas().equals(after.replicas())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean rackChanged(ImageDelta delta, int broker) {
+        return !rack(delta.before(), broker).equals(rack(delta.after(), broker));
+    }
+
+    private static String rack(ClusterImage image, int broker) {
+        @Nullable BrokerImage found = image.brokers().get(broker);
+        return found == null ? "" : found.rack();
+    }
+}

@@ -1,0 +1,396 @@
+package io.odradek.broker.coordinator.runtime;
+
+import io.odradek.broker.replica.partition.LeaderPartition;
+import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.log.partition.AppendOutcome;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.ReadOutcome;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * One coordinator: a state machine over one partition that this broker leads, for as long as it
+ * does. Confined to the partition's shard.
+ *
+ * <p>The steps of one turn of the shard share a batch. A step is over before anything it decided
+ * leaves; if it cannot be written, the machine is thrown away and loaded anew, so that it never
+ * answers from what is not in the log.
+ */
+final class CoordinatorPartition<S extends CoordinatorStateMachine> {
+    private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
+
+    /** Deadlines that come while nothing can be committed are looked at again after so long. */
+    private static final long TIMER_RETRY_MS = 500;
+
+    /** A log that could not be read is tried again, first soon and then ever more seldom. */
+    private static final long LOAD_BACKOFF_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long LOAD_BACKOFF_MAX_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private sealed interface Phase<S extends CoordinatorStateMachine> {
+        record LoadInProgress<S extends CoordinatorStateMachine>(CoordinatorLoader<S> loader) implements Phase<S> {}
+
+        record Active<S extends CoordinatorStateMachine>(S machine) implements Phase<S> {}
+
+        /** Its log could not be read. */
+        record Failed<S extends CoordinatorStateMachine>() implements Phase<S> {}
+
+        record Closed<S extends CoordinatorStateMachine>() implements Phase<S> {}
+    }
+
+    private final Shard shard;
+    private final Executor io;
+    private final LeaderPartition partition;
+    private final CoordinatorKind<S> kind;
+    private final CoordinatorRuntimeSettings settings;
+    private final Supplier<ClusterImage> image;
+    private final PendingReplies replies;
+    private final CoordinatorTimer timer;
+    private Phase<S> phase = new Phase.Failed<>();
+    private CoordinatorBatch batch;
+    private long appendedEnd;
+    private boolean stepping;
+    private boolean appending;
+    private boolean appendScheduled;
+    private int loads;
+    private long loadNanos;
+    private long loadBackoffNanos = LOAD_BACKOFF_MIN_NANOS;
+
+    /**
+     * @param image what the machine is told of when it is loaded
+     */
+    CoordinatorPartition(
+            Shard shard,
+            Executor io,
+            LeaderPartition partition,
+            CoordinatorKind<S> kind,
+            CoordinatorRuntimeSettings settings,
+            Supplier<ClusterImage> image) {
+        this.shard = shard;
+        this.io = io;
+        this.partition = partition;
+        this.kind = kind;
+        this.settings = settings;
+        this.image = image;
+        this.replies = new PendingReplies(shard, TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()));
+        this.timer = new CoordinatorTimer(shard, this::onTime);
+        this.batch = new CoordinatorBatch(settings.compression());
+    }
+
+    // ------------------------------------------------------------------ life
+
+    void load() {
+        resumeLoad(new CoordinatorLoader<>(shard, io, kind, settings.loadBytes(), partition.logStartOffset()));
+    }
+
+    /** Loads what {@code loader} has not yet. */
+    void resumeLoad(CoordinatorLoader<S> loader) {
+        long startNanos = shard.nanoTime();
+        loads++;
+        phase = new Phase.LoadInProgress<>(loader);
+        loader.readToEnd(new WholeLog(partition), new CoordinatorLoader.Listener<>() {
+            @Override
+            public void loaded(S machine, CoordinatorLoader<S> statistics) {
+                // Fifty empty ones at once are no news.
+                LOG.atLevel(statistics.isEmpty() ? Level.DEBUG : Level.INFO)
+                        .log("Loaded the coordinator of {}: {}.", name(), statistics);
+                loadNanos = shard.nanoTime() - startNanos;
+                activate(machine);
+            }
+
+            @Override
+            public void failed(String reason) {
+                phase = new Phase.Failed<>();
+                partition.verify(loader.offset());
+                loadLater(reason);
+            }
+        });
+    }
+
+    /** Committed or not: what is in a leader's log will be committed, and no answer leaves before. */
+    private record WholeLog(LeaderPartition partition) implements CoordinatorLoader.Source {
+        @Override
+        public long end() {
+            return partition.logEndOffset();
+        }
+
+        @Override
+        public ReadOutcome read(long offset, int bytesMax) throws LogException {
+            return partition.read(offset, bytesMax);
+        }
+    }
+
+    private void loadLater(String reason) {
+        LOG.error(
+                "The coordinator of {} is unavailable: {}. It is tried again in {} s; if that does"
+                        + " not help, let another replica lead.",
+                name(),
+                reason,
+                TimeUnit.NANOSECONDS.toSeconds(loadBackoffNanos));
+        int failed = loads;
+        Shard.Timer _ = shard.schedule(
+                () -> {
+                    if (phase instanceof Phase.Failed<S> && loads == failed) {
+                        load();
+                    }
+                },
+                loadBackoffNanos);
+        loadBackoffNanos = Math.min(2 * loadBackoffNanos, LOAD_BACKOFF_MAX_NANOS);
+    }
+
+    private void activate(S machine) {
+        loadBackoffNanos = LOAD_BACKOFF_MIN_NANOS;
+        appendedEnd = partition.logEndOffset();
+        phase = new Phase.Active<>(machine);
+        step(machine, out -> machine.loaded(image.get(), now(), out));
+    }
+
+    <R> CoordinatorStatus<R> status(Function<? super S, R> reader) {
+        return switch (phase) {
+            case Phase.Active<S>(S machine) -> new CoordinatorStatus<>(CoordinatorStatus.State.ACTIVE, loadNanos, reader.apply(machine));
+            case Phase.LoadInProgress<S> _ -> new CoordinatorStatus<>(CoordinatorStatus.State.LOADING, 0, null);
+            case Phase.Failed<S> _, Phase.Closed<S> _ -> new CoordinatorStatus<>(CoordinatorStatus.State.FAILED, 0, null);
+        };
+    }
+
+    private String name() {
+        return partition.topic() + "-" + partition.key().partition();
+    }
+
+    /** The leadership is over. */
+    void end() {
+        unload(new Phase.Closed<>(), ErrorCode.NOT_COORDINATOR);
+    }
+
+    private void unload(Phase<S> next, ErrorCode error) {
+        if (phase instanceof Phase.LoadInProgress<S>(CoordinatorLoader<S> loader)) {
+            loader.cancel();
+        } else if (phase instanceof Phase.Active<S>(S machine)) {
+            machine.unloaded();
+        }
+        // First, so that what an answer sets off finds nothing to ask.
+        phase = next;
+        batch = new CoordinatorBatch(settings.compression());
+        timer.cancel();
+        replies.failAll(error);
+    }
+
+    private void reload(String reason) {
+        LOG.warn("Loading the coordinator of {} anew: {}", name(), reason);
+        unload(new Phase.Failed<>(), ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        shard.execute(() -> {
+            if (phase instanceof Phase.Failed<S>) {
+                load();
+            }
+        });
+    }
+
+    // ------------------------------------------------------------------ what comes
+
+    <R> void submit(CoordinatorAccess access, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        if (stepping) {
+            shard.execute(() -> submit(access, step, to));
+            return;
+        }
+        switch (phase) {
+            case Phase.LoadInProgress<S> _ -> to.fail(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+            case Phase.Failed<S> _ -> to.fail(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+            case Phase.Closed<S> _ -> to.fail(ErrorCode.NOT_COORDINATOR);
+            case Phase.Active<S>(S machine) -> {
+                if (access == CoordinatorAccess.WRITE && !partition.hasMinIsr()) {
+                    to.fail(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+                    return;
+                }
+                ReplyTo<R> tracked = replies.open(to);
+                step(machine, out -> step.run(machine, tracked, now(), out));
+            }
+        }
+    }
+
+    /** Asks once the producer may write here, and appends what that decides as part of its transaction. */
+    <R> void submitTransactional(TransactionalWriter writer, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        partition.verifyTransaction(writer, error -> {
+            if (error != ErrorCode.NONE) {
+                to.fail(error);
+            } else if (phase instanceof Phase.Active<S>(S machine) && partition.hasMinIsr()) {
+                ReplyTo<R> tracked = replies.open(to);
+                StepEffects effects = new StepEffects();
+                if (run(machine, out -> step.run(machine, tracked, now(), out), effects)) {
+                    appendTransactional(writer, machine, effects);
+                }
+            } else {
+                submit(CoordinatorAccess.WRITE, step, to); // Fails, and says why.
+            }
+        });
+    }
+
+    /** A batch of their own: records of a transaction and others are never in one. */
+    private void appendTransactional(TransactionalWriter writer, S machine, StepEffects effects) {
+        appendBatch();
+        if (!(phase instanceof Phase.Active<S>)) {
+            return;
+        }
+        if (effects.records().isEmpty()) {
+            respond(effects);
+            return;
+        }
+        effects.records().forEach(record -> machine.replayTransactional(writer.producerId(), record));
+        batch = CoordinatorBatch.transactional(writer, partition.producer(writer.producerId()), settings.compression());
+        batch.add(effects.records(), shard.wallClockMs());
+        batch.respondAfterCommit(effects.responses());
+        appendBatch();
+    }
+
+    /** A marker comes into the log: what was decided before it must stand before it. */
+    void beforeMarker() {
+        appendBatch();
+    }
+
+    void afterMarker(long producerId, boolean commit) {
+        if (phase instanceof Phase.Active<S>(S machine)) {
+            appendedEnd = partition.logEndOffset();
+            step(machine, _ -> machine.onTransactionEnd(producerId, commit));
+        }
+    }
+
+    void metadata(ClusterImage newer, ImageDelta delta) {
+        if (phase instanceof Phase.Active<S>(S machine)) {
+            step(machine, out -> machine.onMetadata(newer, delta, now(), out));
+        }
+    }
+
+    private void onTime() {
+        if (phase instanceof Phase.Active<S>(S machine)) {
+            if (partition.hasMinIsr()) {
+                step(machine, out -> machine.onTime(now(), out));
+            } else {
+                timer.set(now().monotonicMs() + TIMER_RETRY_MS);
+            }
+        }
+    }
+
+    void committed() {
+        if (!appending) {
+            replies.release(partition.highWatermark());
+        }
+    }
+
+    private StepTime now() {
+        return new StepTime(TimeUnit.NANOSECONDS.toMillis(shard.nanoTime()), shard.wallClockMs());
+    }
+
+    // ------------------------------------------------------------------ a step
+
+    private interface Body {
+        void run(CoordinatorEffects out);
+    }
+
+    private void step(S machine, Body body) {
+        StepEffects effects = new StepEffects();
+        if (!run(machine, body, effects)) {
+            return;
+        }
+        if (!effects.records().isEmpty()) {
+            addToBatch(effects);
+        } else if (!effects.responses().isEmpty()) {
+            respond(effects);
+        }
+        if (machine.needsSnapshot()) {
+            writeSnapshot(machine);
+        }
+    }
+
+    private void writeSnapshot(S machine) {
+        appendBatch();
+        if (phase instanceof Phase.Active<S>) {
+            long from = partition.logEndOffset();
+            step(machine, out -> {
+                machine.writeSnapshot(now(), out);
+                out.reply(ReplyTo.of(partition::deleteBefore, _ -> {}), from);
+            });
+        }
+    }
+
+    /** False if the machine is thrown away. */
+    @SuppressWarnings("CatchingUnchecked") // What a broken step left behind must not be served.
+    private boolean run(S machine, Body body, CoordinatorEffects effects) {
+        stepping = true;
+        try {
+            body.run(effects);
+        } catch (RuntimeException e) {
+            LOG.error("A step of the coordinator of {} failed; this is a bug.", name(), e);
+            reload("its state may be half changed.");
+            return false;
+        } finally {
+            stepping = false;
+        }
+        OptionalLong deadline = machine.nextDeadlineMs();
+        if (deadline.isPresent()) {
+            timer.set(deadline.getAsLong());
+        }
+        return true;
+    }
+
+    private void addToBatch(StepEffects effects) {
+        if (batch.isFull()) {
+            appendBatch();
+            if (!(phase instanceof Phase.Active<S>)) {
+                return;
+            }
+        }
+        batch.add(effects.records(), shard.wallClockMs());
+        batch.respondAfterCommit(effects.responses());
+        if (!appendScheduled) {
+            appendScheduled = true;
+            shard.execute(() -> {
+                appendScheduled = false;
+                appendBatch();
+            });
+        }
+    }
+
+    private void respond(StepEffects effects) {
+        if (!batch.isEmpty()) {
+            batch.respondAfterCommit(effects.responses());
+        } else if (appending || !replies.noneWaiting() || partition.highWatermark() < appendedEnd) {
+            replies.await(appendedEnd, effects.responses());
+        } else {
+            effects.responses().forEach(StepEffects.PendingReply::send);
+        }
+    }
+
+    private void appendBatch() {
+        if (batch.isEmpty()) {
+            return;
+        }
+        CoordinatorBatch due = batch;
+        batch = new CoordinatorBatch(settings.compression());
+        appending = true;
+        try {
+            switch (partition.append(due.build(), CoordinatorRuntimeSettings.STEP_BYTES_MAX)) {
+                case AppendOutcome.Appended done -> {
+                    appendedEnd = done.lastOffset() + 1;
+                    replies.await(appendedEnd, due.responses());
+                }
+                case AppendOutcome.Duplicate _ -> throw new IllegalStateException("no producer");
+                case AppendOutcome.Rejected(var _, String message, var _) ->
+                    reload("what it decided could not be appended: " + message);
+            }
+        } catch (LogException e) {
+            reload("what it decided could not be appended: " + e.getMessage());
+        } finally {
+            appending = false;
+        }
+        replies.release(partition.highWatermark());
+    }
+}

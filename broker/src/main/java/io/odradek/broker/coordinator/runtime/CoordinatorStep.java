@@ -1,0 +1,12 @@
+package io.odradek.broker.coordinator.runtime;
+
+/**
+ * One request to a state machine.
+ *
+ * @param <S> the state machine
+ * @param <R> the answer
+ */
+@FunctionalInterface
+public interface CoordinatorStep<S, R> {
+    void run(S state, ReplyTo<R> to, StepTime now, CoordinatorEffects out);
+}

@@ -1,0 +1,46 @@
+package io.odradek.broker.coordinator.runtime;
+
+import io.odradek.log.shard.Shard;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The one timer of a coordinator. Confined to its shard. */
+final class CoordinatorTimer {
+    private final Shard shard;
+    private final Runnable action;
+    private Shard.@Nullable Timer timer;
+    private long atMs;
+
+    CoordinatorTimer(Shard shard, Runnable action) {
+        this.shard = shard;
+        this.action = action;
+    }
+
+    /**
+     * Runs at {@code deadlineMs} of the shard's monotonic clock, or before: a deadline that was put
+     * off leaves the timer as it is.
+     */
+    void set(long deadlineMs) {
+        if (timer != null) {
+            if (atMs <= deadlineMs) {
+                return;
+            }
+            timer.cancel();
+        }
+        atMs = deadlineMs;
+        long nanos = TimeUnit.MILLISECONDS.toNanos(deadlineMs) - shard.nanoTime();
+        timer = shard.schedule(this::fire, Math.max(0, nanos));
+    }
+
+    private void fire() {
+        timer = null;
+        action.run();
+    }
+
+    void cancel() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.odradek.broker.coordinator.share;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What is kept of a record in a share group. It only moves on: to more deliveries, to a dead letter, to done.
+ *
+ * @param count how often it was delivered
+ */
+public record DeliveryStatus(State state, int count) {
+    /** All that is finished is alike, so that it takes one span however it came to its end. */
+    public static final DeliveryStatus DONE = new DeliveryStatus(State.DONE, 1);
+
+    private static final byte AVAILABLE = 0;
+    private static final byte ACKNOWLEDGED = 2;
+    private static final byte ARCHIVING = 3;
+    private static final byte ARCHIVED = 4;
+
+    /** In the order in which they come. */
+    public enum State {
+        AVAILABLE,
+        /** Given up; its dead letter is not written yet (KIP-1191). */
+        ARCHIVING,
+        DONE
+    }
+
+    /** Of the fields of a state batch. */
+    public static OffsetSpan<DeliveryStatus> span(long first, long last, byte state, short count) {
+        return new OffsetSpan<>(
+                first,
+                last,
+                switch (state) {
+                    case ACKNOWLEDGED, ARCHIVED -> DONE;
+                    case ARCHIVING -> new DeliveryStatus(State.ARCHIVING, count);
+                    default -> new DeliveryStatus(State.AVAILABLE, count);
+                });
+    }
+
+    /** Makes a state batch, of which every message has a type of its own. */
+    public interface StateBatchFactory<B> {
+        B of(long first, long last, byte state, short count);
+    }
+
+    public static <B> List<B> batches(List<OffsetSpan<DeliveryStatus>> spans, StateBatchFactory<B> batch) {
+        List<B> all = new ArrayList<>(spans.size());
+        for (OffsetSpan<DeliveryStatus> span : spans) {
+            all.add(batch.of(span.first(), span.last(), span.value().code(), (short) span.value().count));
+        }
+        return all;
+    }
+
+    private byte code() {
+        return switch (state) {
+            case AVAILABLE -> AVAILABLE;
+            case ARCHIVING -> ARCHIVING;
+            case DONE -> ACKNOWLEDGED;
+        };
+    }
+
+    boolean isLaterThan(DeliveryStatus other) {
+        return state == other.state ? count > other.count : state.compareTo(other.state) > 0;
+    }
+}

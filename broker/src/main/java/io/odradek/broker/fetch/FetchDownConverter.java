@@ -1,0 +1,134 @@
+package io.odradek.broker.fetch;
+
+import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.convert.ConvertedRecords;
+import io.odradek.broker.convert.LegacyErrorCodes;
+import io.odradek.broker.net.RateLimitedLogger;
+import io.odradek.log.batch.BatchProblem;
+import io.odradek.log.batch.DownConversion;
+import io.odradek.log.batch.RejectReason;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.codec.Limits;
+import io.odradek.wire.message.FetchResponse.PartitionData;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes an answer's batches messages of format 0 (Fetch 0 and 1) or 1 (2 and 3). Blocks; for an I/O
+ * thread. One partition is read and converted after the other.
+ */
+final class FetchDownConverter {
+    private static final Logger LOG = LoggerFactory.getLogger(FetchDownConverter.class);
+    private static final RateLimitedLogger REJECTION_LOG = new RateLimitedLogger(LOG);
+    private static final short FORMAT_1_VERSION = 2;
+    private static final short FORMAT_2_VERSION = 4;
+
+    private final PendingFetch call;
+    private final ConversionExecutor conversions;
+    private int remainingBytes;
+    private boolean first = true;
+
+    private FetchDownConverter(PendingFetch call, ConversionExecutor conversions) {
+        this.call = call;
+        this.conversions = conversions;
+    }
+
+    /** Whether a client that fetches in this version reads old messages only. */
+    static boolean needsDownConversion(short version) {
+        return version < FORMAT_2_VERSION;
+    }
+
+    /** Replaces every {@link UnconvertedSlice} in the lists, and closes it. */
+    static void convert(Collection<List<PartitionData>> lists, PendingFetch call, ConversionExecutor conversions) {
+        FetchDownConverter fetch = new FetchDownConverter(call, conversions);
+        int granted = conversions.grant(Math.max(1, call.bytesMax()));
+        fetch.remainingBytes = granted;
+        try {
+            lists.forEach(list -> list.replaceAll(fetch::convert));
+        } finally {
+            conversions.release(granted);
+        }
+    }
+
+    @SuppressWarnings("CatchingUnchecked") // What one partition breaks the others do without.
+    private PartitionData convert(PartitionData data) {
+        if (!(data.records() instanceof UnconvertedSlice(LogSlice slice, int bytesMax, Runnable onCorruption))) {
+            return data;
+        }
+        try (slice) {
+            if ((remainingBytes <= 0 && !first) || !call.responder().isAwaited()) {
+                return withoutRecords(data, ErrorCode.NONE);
+            }
+            ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
+            slice.copyTo(batches);
+            int validBytes = slice.validBytes();
+            if (validBytes < slice.sizeInBytes()) {
+                onCorruption.run();
+                batches.position(Math.min(validBytes, batches.position()));
+            }
+            if (validBytes == 0) {
+                return storageError(data);
+            }
+            return converted(
+                    data,
+                    DownConversion.convert(
+                            batches.flip(),
+                            slice.firstOffset(),
+                            (byte) (call.context().apiVersion() < FORMAT_1_VERSION ? 0 : 1),
+                            Math.min(bytesMax, remainingBytes),
+                            DownConversion.UNPACKED_BYTES_MAX));
+        } catch (IOException e) {
+            LOG.warn("Partition {} of {} cannot be read.", data.partitionIndex(), slice, e);
+            return storageError(data);
+        } catch (RuntimeException | Error e) {
+            LOG.error("Converting {} failed; this is a bug.", slice, e);
+            return withoutRecords(data, ErrorCode.UNKNOWN_SERVER_ERROR);
+        }
+    }
+
+    private PartitionData converted(PartitionData data, DownConversion.Converted converted) {
+        ByteBuffer messages = converted.messages();
+        if (!messages.hasRemaining()) {
+            @Nullable BatchProblem problem = converted.problem();
+            if (problem == null) {
+                return withoutRecords(data, ErrorCode.NONE);
+            }
+            // Whoever is told so asks again at once.
+            REJECTION_LOG.log(
+                    "Client '{}' at {} cannot be given old messages of partition {}: {}",
+                    call.context().clientId(),
+                    call.context().clientHost(),
+                    data.partitionIndex(),
+                    problem.message());
+            return withoutRecords(
+                    data,
+                    problem.reason() == RejectReason.UNUSABLE_CODEC
+                            ? ErrorCode.UNKNOWN_SERVER_ERROR
+                            : ErrorCode.CORRUPT_MESSAGE);
+        }
+        first = false;
+        remainingBytes -= messages.remaining();
+        conversions.charge(ConvertedRecords.chargeOf(messages));
+        return data.toBuilder()
+                .records(new ConvertedRecords(messages, conversions))
+                .build();
+    }
+
+    private PartitionData storageError(PartitionData data) {
+        return withoutRecords(data, LegacyErrorCodes.fetch(call.context().apiVersion(), ErrorCode.KAFKA_STORAGE_ERROR));
+    }
+
+    private static PartitionData withoutRecords(PartitionData data, ErrorCode error) {
+        return data.toBuilder()
+                .errorCode(error.code())
+                .records(new ByteRecords(Limits.EMPTY))
+                .build();
+    }
+}

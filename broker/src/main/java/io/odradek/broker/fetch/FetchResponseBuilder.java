@@ -1,0 +1,206 @@
+package io.odradek.broker.fetch;
+
+import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.convert.LegacyErrorCodes;
+import io.odradek.broker.replica.partition.PartitionReadResult;
+import io.odradek.broker.replica.rules.EpochEnd;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.codec.Limits;
+import io.odradek.wire.codec.RecordData;
+import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.FetchResponse.FetchableTopicResponse;
+import io.odradek.wire.message.FetchResponse.PartitionData;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The response to one fetch request, put together partition by partition. */
+final class FetchResponseBuilder {
+    private static final Logger LOG = LoggerFactory.getLogger(FetchResponseBuilder.class);
+    private static final RecordData NO_RECORDS = new ByteRecords(Limits.EMPTY);
+    private static final short LEADER_HINT_VERSION = 12;
+    private static final short ENDPOINT_HINT_VERSION = 16;
+
+    private record Topic(String name, UUID id) {}
+
+    /** What has to come from the disk, and is checked before anybody is sent it. */
+    private record ColdRecords(FetchSessionPartition partition, SliceRecords records) {}
+
+    private final PendingFetch call;
+    private final FetchSessionCache sessions;
+    private final ClusterImage image;
+    private final Map<Topic, List<PartitionData>> topics = new LinkedHashMap<>();
+    private final Set<FetchSessionPartition> included = new HashSet<>();
+    private final List<ColdRecords> coldRecords = new ArrayList<>(0);
+    private final Set<RecordData> unsendable = new HashSet<>(0);
+    private final Map<Integer, FetchResponse.NodeEndpoint> endpoints = new LinkedHashMap<>();
+
+    private boolean needsConversion;
+
+    FetchResponseBuilder(PendingFetch call, FetchSessionCache sessions) {
+        this.call = call;
+        this.sessions = sessions;
+        this.image = sessions.image();
+    }
+
+    void records(FetchSessionPartition partition, PartitionReadResult read, LogSlice slice) {
+        if (call.needsDownConversion()) {
+            needsConversion = true;
+            add(
+                    partition,
+                    offsets(partition, ErrorCode.NONE)
+                            .records(new UnconvertedSlice(
+                                    slice, partition.bytesMax(), () -> sessions.reportCorruption(partition, slice.firstOffset()))));
+            return;
+        }
+        SliceRecords records = new SliceRecords(slice);
+        if (read.cold()) {
+            coldRecords.add(new ColdRecords(partition, records));
+        }
+        PartitionData.Builder data = offsets(partition, ErrorCode.NONE).records(records);
+        if (!read.aborted().isEmpty()) {
+            data.abortedTransactions(read.aborted().stream()
+                    .map(t -> new FetchResponse.AbortedTransaction(t.producerId(), t.firstOffset()))
+                    .toList());
+        }
+        add(partition, data);
+    }
+
+    /** Only where its log starts and how far it is committed. */
+    void offsets(FetchSessionPartition partition) {
+        if (!included.contains(partition)) {
+            add(partition, offsets(partition, ErrorCode.NONE));
+        }
+    }
+
+    void ensureIncluded(FetchSessionPartition partition) {
+        offsets(partition);
+    }
+
+    /** What the client must know now, and act upon elsewhere. */
+    void addImmediateResult(FetchSessionPartition partition, PartitionReadResult read) {
+        ErrorCode error = LegacyErrorCodes.fetch(call.context().apiVersion(), read.error());
+        PartitionData.Builder data = offsets(partition, error)
+                .highWatermark(read.highWatermark())
+                .lastStableOffset(read.lastStableOffset())
+                .logStartOffset(read.logStartOffset())
+                .preferredReadReplica(read.preferredReplica());
+        @Nullable EpochEnd diverging = read.diverging();
+        if (diverging != null) {
+            data.divergingEpoch(new FetchResponse.EpochEndOffset(diverging.epoch(), diverging.endOffset()));
+        }
+        if (call.context().apiVersion() >= LEADER_HINT_VERSION
+                && (read.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER
+                        || read.error() == ErrorCode.FENCED_LEADER_EPOCH)) {
+            data.currentLeader(new FetchResponse.LeaderIdAndEpoch(read.leader(), read.leaderEpoch()));
+            endpoint(read.leader());
+        }
+        add(partition, data);
+    }
+
+    private void endpoint(int leader) {
+        @Nullable BrokerImage broker = image.brokers().get(leader);
+        if (broker != null && call.context().apiVersion() >= ENDPOINT_HINT_VERSION) {
+            broker.endpoint(call.context().listener())
+                    .ifPresent(endpoint -> endpoints.put(
+                            leader,
+                            new FetchResponse.NodeEndpoint(
+                                    leader, endpoint.host(), endpoint.port(), broker.rack().isEmpty() ? null : broker.rack())));
+        }
+    }
+
+    private PartitionData.Builder offsets(FetchSessionPartition partition, ErrorCode error) {
+        return PartitionData.builder()
+                .partitionIndex(partition.partition())
+                .errorCode(error.code())
+                .highWatermark(partition.highWatermark())
+                .lastStableOffset(partition.lastStableOffset())
+                .logStartOffset(partition.logStartOffset())
+                .abortedTransactions(call.readsCommitted() ? List.of() : null)
+                .preferredReadReplica(-1)
+                .records(NO_RECORDS);
+    }
+
+    private void add(FetchSessionPartition partition, PartitionData.Builder data) {
+        included.add(partition);
+        topics.computeIfAbsent(new Topic(partition.topic(), partition.topicId()), _ -> new ArrayList<>())
+                .add(data.build());
+    }
+
+    /**
+     * Sends the answer, converted for an old client; what has to come from the disk is read and
+     * checked by an I/O thread first, so that no event loop waits for it.
+     */
+    void reply() {
+        if (needsConversion) {
+            ConversionExecutor conversions = sessions.conversions();
+            conversions.run(() -> {
+                try {
+                    FetchDownConverter.convert(topics.values(), call, conversions);
+                } finally {
+                    call.responder().reply(build());
+                }
+            });
+        } else if (coldRecords.isEmpty()) {
+            call.responder().reply(build());
+        } else {
+            sessions.io().execute(() -> {
+                try {
+                    coldRecords.forEach(this::verify);
+                } finally {
+                    call.responder().reply(build());
+                }
+            });
+        }
+    }
+
+    /** A follower is streamed to: what it is sent has no end before its end. */
+    private void verify(ColdRecords entry) {
+        long first = entry.records.firstOffset();
+        try {
+            if (!entry.records.verify()) {
+                sessions.reportCorruption(entry.partition, first);
+                if (call.follower() >= 0 || entry.records.sizeInBytes() == 0) {
+                    unsendable.add(entry.records);
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("Partition {} cannot be read at {}.", entry.partition, first, e);
+            sessions.reportReadFailure(entry.partition, e);
+            unsendable.add(entry.records);
+        }
+    }
+
+    private PartitionData replaceIfUnsendable(PartitionData data) {
+        if (!unsendable.contains(data.records()) || !(data.records() instanceof SliceRecords records)) {
+            return data;
+        }
+        records.drop();
+        return data.toBuilder()
+                .errorCode(LegacyErrorCodes.fetch(call.context().apiVersion(), ErrorCode.KAFKA_STORAGE_ERROR)
+                        .code())
+                .records(NO_RECORDS)
+                .build();
+    }
+
+    private FetchResponse build() {
+        if (!unsendable.isEmpty()) {
+            topics.values().forEach(list -> list.replaceAll(this::replaceIfUnsendable));
+        }
+        List<FetchableTopicResponse> responses = new ArrayList<>(topics.size());
+        topics.forEach((topic, list) -> responses.add(new FetchableTopicResponse(topic.name, topic.id, list)));
+        return new FetchResponse(0, (short) 0, call.sessionId(), responses, List.copyOf(endpoints.values()));
+    }
+}

@@ -1,0 +1,263 @@
+package io.odradek.broker.fetch;
+
+import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.broker.replica.PartitionShards;
+import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.broker.replica.partition.FetchWatch;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.log.batch.Compression;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fetch sessions of one shard, few enough for memory (KIP-227). Confined to the shard. A
+ * session's id tells its shard: it is the id modulo their number.
+ */
+public final class FetchSessionCache {
+    private static final long EVICTABLE_NANOS = 120_000_000_000L;
+    private static final int PARTITIONS_MAX = 500_000;
+
+    private final int index;
+    private final Shard shard;
+    private final PartitionShards shards;
+    private final ReplicaManager service;
+    private final MetadataView metadata;
+    private final RandomGenerator random;
+    private final Executor io;
+    private final int consumersMax;
+    private final int bytesMax;
+    private final Map<Integer, FetchSession> byId = new LinkedHashMap<>(16, 0.75f, true);
+    private int partitions;
+    private long evictions;
+
+    /**
+     * @param consumersMax how many sessions of consumers are kept on this shard
+     * @param bytesMax most bytes of one answer to a consumer
+     */
+    public FetchSessionCache(
+            int index,
+            ReplicaManager service,
+            MetadataView metadata,
+            RandomGenerator random,
+            Executor io,
+            int consumersMax,
+            int bytesMax) {
+        this.index = index;
+        this.shards = service.shards();
+        this.shard = shards.shard(index);
+        this.service = service;
+        this.metadata = metadata;
+        this.random = random;
+        this.io = io;
+        this.consumersMax = consumersMax;
+        this.bytesMax = bytesMax;
+    }
+
+    Executor io() {
+        return io;
+    }
+
+    ConversionExecutor conversions() {
+        return service.conversions();
+    }
+
+    Shard shard() {
+        return shard;
+    }
+
+    /** A partition's file is not what was written. From any thread. */
+    void reportCorruption(FetchSessionPartition partition, long offset) {
+        @Nullable FetchWatch watch = partition.watch();
+        if (watch != null) {
+            int shardIndex = partition.shard();
+            shards.shard(shardIndex).execute(() -> service.replicas(shardIndex).reportCorruption(watch, offset));
+        }
+    }
+
+    /** A partition's file cannot be read. From any thread. */
+    void reportReadFailure(FetchSessionPartition partition, IOException cause) {
+        @Nullable FetchWatch watch = partition.watch();
+        if (watch != null) {
+            int shardIndex = partition.shard();
+            shards.shard(shardIndex).execute(() -> service.replicas(shardIndex).reportReadFailure(watch, cause));
+        }
+    }
+
+    ShardReplicas replicas(int shardIndex) {
+        return service.replicas(shardIndex);
+    }
+
+    boolean isLocal(int shardIndex) {
+        return shardIndex == index;
+    }
+
+    /** Runs on another shard, or at once when it is this one. */
+    void runOn(int shardIndex, Runnable task) {
+        if (isLocal(shardIndex)) {
+            task.run();
+        } else {
+            shards.shard(shardIndex).execute(task);
+        }
+    }
+
+    ClusterImage image() {
+        return metadata.current();
+    }
+
+    ResolvedPartition resolve(String topic, UUID topicId, int partition, boolean byTopicId, boolean supportsZstd) {
+        ClusterImage image = metadata.current();
+        Optional<TopicImage> found = byTopicId ? image.topic(topicId) : image.topic(topic);
+        if (found.isEmpty()) {
+            return new ResolvedPartition(
+                    topicId, -1, byTopicId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        }
+        UUID id = found.get().id();
+        if (partition < 0 || partition >= found.get().partitions().size()) {
+            return new ResolvedPartition(id, -1, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        }
+        if (!supportsZstd
+                && service.topicConfig(image, found.get().name(), TopicKeys.COMPRESSION_TYPE)
+                        .equals(Compression.ZSTD.configName())) {
+            return new ResolvedPartition(id, -1, ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
+        }
+        return new ResolvedPartition(id, shards.indexOf(id, partition), ErrorCode.NONE);
+    }
+
+    /**
+     * Takes a request whose session lives here, or begins one.
+     *
+     * @param follower the broker that fetches, -1 for a consumer
+     */
+    public void fetch(RequestContext context, FetchRequest request, Responder responder, int follower) {
+        if (request.sessionEpoch() > 0) {
+            continueSession(context, request, responder, follower);
+            return;
+        }
+        if (request.sessionId() != 0) {
+            closeSession(request.sessionId());
+        }
+        int limit = follower >= 0 ? request.maxBytes() : Math.min(request.maxBytes(), bytesMax);
+        if (FetchDownConverter.needsDownConversion(context.apiVersion())) {
+            limit = Math.min(limit, ConversionExecutor.MAX_RESPONSE_BYTES);
+        }
+        boolean keep = request.sessionEpoch() == 0 && evictIdleAndCheckCapacity(follower >= 0);
+        int id = keep ? newId() : 0;
+        PendingFetch call = new PendingFetch(context, request, responder, follower, limit, true, id);
+        FetchSession session = new FetchSession(id, this, call);
+        session.submit(call);
+        if (keep) {
+            byId.put(id, session);
+            partitions += session.size();
+        }
+    }
+
+    private void continueSession(RequestContext context, FetchRequest request, Responder responder, int follower) {
+        @Nullable FetchSession session = byId.get(request.sessionId());
+        int limit = follower >= 0 ? request.maxBytes() : Math.min(request.maxBytes(), bytesMax);
+        PendingFetch call = new PendingFetch(context, request, responder, follower, limit, false, request.sessionId());
+        ErrorCode error = session == null ? ErrorCode.FETCH_SESSION_ID_NOT_FOUND : session.advance(call);
+        if (session == null || error != ErrorCode.NONE) {
+            responder.reply(new FetchResponse(0, error.code(), 0, List.of(), List.of()));
+            return;
+        }
+        int before = session.size();
+        session.submit(call);
+        partitions += session.size() - before;
+    }
+
+    /**
+     * Which shard keeps the session a request goes on with. A new one is kept where its first
+     * partition is: a follower has a session for each of its shards, and these divide partitions as
+     * ours do, so that none of its records change threads.
+     */
+    public int shardIndexOf(FetchRequest request) {
+        if (request.sessionId() > 0 && request.sessionEpoch() > 0) {
+            return request.sessionId() % shards.count();
+        }
+        if (request.topics().isEmpty()
+                || request.topics().getFirst().partitions().isEmpty()) {
+            return index;
+        }
+        FetchRequest.FetchTopic topic = request.topics().getFirst();
+        int partition = topic.partitions().getFirst().partition();
+        boolean named = !topic.topic().isEmpty();
+        return (named ? image().topic(topic.topic()) : image().topic(topic.topicId()))
+                .map(found -> shards.indexOf(found.id(), partition))
+                .orElse(index);
+    }
+
+    private void closeSession(int id) {
+        int shardIndex = Math.floorMod(id, shards.count());
+        if (shardIndex != index) {
+            FetchSessionCache other = peers.get(shardIndex);
+            shards.shard(shardIndex).execute(() -> other.closeSession(id));
+            return;
+        }
+        @Nullable FetchSession session = byId.remove(id);
+        if (session != null) {
+            partitions -= session.size();
+            session.close();
+        }
+    }
+
+    private List<FetchSessionCache> peers = List.of();
+
+    /** Tells all shards' sessions of one another, once, before any is used. */
+    public static void linkPeers(List<FetchSessionCache> all) {
+        all.forEach(sessions -> sessions.peers = List.copyOf(all));
+    }
+
+    private int newId() {
+        while (true) {
+            int high = random.nextInt(Integer.MAX_VALUE / shards.count() - 1);
+            int id = high * shards.count() + index;
+            if (id > 0 && !byId.containsKey(id)) {
+                return id;
+            }
+        }
+    }
+
+    /** Sessions of followers are always kept: there is one for each peer and shard. */
+    private boolean evictIdleAndCheckCapacity(boolean follower) {
+        long now = shard.nanoTime();
+        List<FetchSession> idle = new ArrayList<>();
+        int consumers = 0;
+        for (FetchSession session : byId.values()) {
+            if (now - session.lastUsedNanos() > EVICTABLE_NANOS) {
+                idle.add(session);
+            } else if (!session.isFollower()) {
+                consumers++;
+            }
+        }
+        idle.forEach(session -> closeSession(session.id()));
+        evictions += idle.size();
+        return follower || (consumers < consumersMax && partitions < PARTITIONS_MAX);
+    }
+
+    /** What is kept, and how many sessions were dropped for being idle. */
+    public record CacheStats(int sessions, int partitions, long evictions) {}
+
+    /** From any thread. */
+    public CompletableFuture<CacheStats> stats() {
+        return CompletableFuture.supplyAsync(() -> new CacheStats(byId.size(), partitions, evictions), shard::execute);
+    }
+}

@@ -1,0 +1,142 @@
+package io.odradek.broker.fetch;
+
+import io.odradek.broker.replica.partition.FetchWatch;
+import io.odradek.wire.api.ErrorCode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions of one fetch session, by the names its client has for them, and what the metadata
+ * makes of these. Confined to the session's shard.
+ */
+final class FetchSessionPartitions {
+    /** A partition as the client names it. */
+    private record ClientKey(String topic, UUID topicId, int partition) {}
+
+    private final FetchWatch.Subscriber session;
+    private final FetchSessionCache sessions;
+    private final FetchWatch.FetcherInfo fetcher;
+    private final boolean byTopicId;
+    private final boolean supportsZstd;
+    private final Map<ClientKey, FetchSessionPartition> byName = new HashMap<>();
+    private final Set<ClientKey> needsResolve = new LinkedHashSet<>();
+
+    /**
+     * @param session hears of news
+     * @param first tells who the client is
+     */
+    FetchSessionPartitions(FetchWatch.Subscriber session, FetchSessionCache sessions, PendingFetch first) {
+        this.session = session;
+        this.sessions = sessions;
+        this.fetcher = new FetchWatch.FetcherInfo(
+                first.follower(),
+                first.brokerEpoch(),
+                sessions.shard().nanoTime(),
+                first.rack(),
+                first.readsCommitted(),
+                !first.needsDownConversion());
+        this.byTopicId = first.byTopicId();
+        this.supportsZstd = first.supportsZstd();
+    }
+
+    int size() {
+        return byName.size();
+    }
+
+    Collection<FetchSessionPartition> all() {
+        return byName.values();
+    }
+
+    @Nullable
+    FetchSessionPartition get(String topic, UUID topicId, int partition) {
+        return byName.get(new ClientKey(topic, topicId, partition));
+    }
+
+    /** Joins the session if it was not in it. */
+    FetchSessionPartition getOrAdd(String topic, UUID topicId, int partition) {
+        ClientKey clientKey = new ClientKey(topic, topicId, partition);
+        FetchSessionPartition known = byName.get(clientKey);
+        if (known == null) {
+            known = resolve(clientKey);
+            byName.put(clientKey, known);
+        }
+        return known;
+    }
+
+    private FetchSessionPartition resolve(ClientKey clientKey) {
+        ResolvedPartition resolved = sessions.resolve(clientKey.topic, clientKey.topicId, clientKey.partition, byTopicId, supportsZstd);
+        if (resolved.error() != ErrorCode.NONE) {
+            needsResolve.add(clientKey);
+            return new FetchSessionPartition(clientKey.topic, clientKey.topicId, clientKey.partition, null, -1, resolved.error());
+        }
+        FetchWatch watch = new FetchWatch(session, fetcher, resolved.topicId(), clientKey.partition, clientKey);
+        return new FetchSessionPartition(clientKey.topic, clientKey.topicId, clientKey.partition, watch, resolved.shard(), ErrorCode.NONE);
+    }
+
+    /** Its name may mean something else by the next request. */
+    void markForResolve(FetchSessionPartition partition) {
+        needsResolve.add(new ClientKey(partition.topic(), partition.topicId(), partition.partition()));
+    }
+
+    /**
+     * Asks the metadata once more about names in doubt; returns the partitions that took the place
+     * of others.
+     */
+    List<FetchSessionPartition> resolveAgain() {
+        if (needsResolve.isEmpty()) {
+            return List.of();
+        }
+        List<ClientKey> names = List.copyOf(needsResolve);
+        needsResolve.clear();
+        List<FetchSessionPartition> replaced = new ArrayList<>(names.size());
+        for (ClientKey clientKey : names) {
+            @Nullable FetchSessionPartition old = byName.get(clientKey);
+            if (old != null) {
+                FetchSessionPartition replacement = resolve(clientKey);
+                replacement.copyPositionFrom(old);
+                remove(old);
+                byName.put(clientKey, replacement);
+                replaced.add(replacement);
+            }
+        }
+        return replaced;
+    }
+
+    void forget(String topic, UUID topicId, int partition) {
+        @Nullable FetchSessionPartition forgotten = byName.remove(new ClientKey(topic, topicId, partition));
+        if (forgotten != null) {
+            remove(forgotten);
+        }
+    }
+
+    void removeAll() {
+        byName.values().forEach(this::remove);
+        byName.clear();
+    }
+
+    private void remove(FetchSessionPartition partition) {
+        partition.remove();
+        @Nullable FetchWatch watch = partition.watch();
+        if (watch != null) {
+            int index = partition.shard();
+            sessions.runOn(index, () -> sessions.replicas(index).unwatch(watch));
+        }
+    }
+
+    /** Null when the watch is of a partition that has left the session. */
+    @Nullable
+    FetchSessionPartition find(FetchWatch watch) {
+        if (!(watch.name() instanceof ClientKey clientKey)) {
+            return null;
+        }
+        @Nullable FetchSessionPartition partition = byName.get(clientKey);
+        return partition != null && partition.watch() == watch ? partition : null;
+    }
+}

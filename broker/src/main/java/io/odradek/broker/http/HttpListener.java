@@ -1,0 +1,93 @@
+package io.odradek.broker.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.odradek.controller.image.config.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/** A port that speaks HTTP, at which nobody is held up by others who stop half-way. Thread-safe. */
+public final class HttpListener implements AutoCloseable {
+    private static final int BACKLOG = 128;
+
+    /** The server copies each write into a buffer that the connection keeps. */
+    private static final int WRITE_BYTES = 16 << 10;
+
+    static {
+        // The JDK reads these once. Head and body leave apart, and the second would wait 40 ms.
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqHeaderSize", "32768");
+    }
+
+    private final HttpServer server;
+    private final HttpRequestExecutor executor;
+
+    private HttpListener(HttpServer server, HttpRequestExecutor executor) {
+        this.server = server;
+        this.executor = executor;
+    }
+
+    /**
+     * @param tls null: nothing is encrypted
+     * @param threads one for each request, of which there are never many
+     * @throws IOException when the address cannot be had; the end of a sentence
+     */
+    public static HttpListener open(
+            HostPort hostPort, @Nullable HttpsConfigurator tls, ThreadFactory threads, HttpHandler handler)
+            throws IOException {
+        var address =
+                hostPort.host().isEmpty() ? new InetSocketAddress(hostPort.port()) : new InetSocketAddress(hostPort.host(), hostPort.port());
+        HttpServer server;
+        try {
+            server = tls == null ? HttpServer.create(address, BACKLOG) : createHttpsServer(address, tls);
+        } catch (IOException e) {
+            throw new IOException("%s cannot be opened (%s): choose another port.".formatted(hostPort, e.getMessage()), e);
+        }
+        HttpRequestExecutor executor = new HttpRequestExecutor(threads);
+        server.setExecutor(executor);
+        server.createContext("/", exchange -> {
+            executor.requestReceived();
+            handler.handle(exchange);
+        });
+        server.start();
+        return new HttpListener(server, executor);
+    }
+
+    private static HttpServer createHttpsServer(InetSocketAddress address, HttpsConfigurator tls) throws IOException {
+        HttpsServer server = HttpsServer.create(address, BACKLOG);
+        server.setHttpsConfigurator(tls);
+        return server;
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    /** Ends an exchange with plain text. */
+    public static void respond(HttpExchange exchange, int status, String text) throws IOException {
+        respond(exchange, status, "text/plain; charset=utf-8", text);
+    }
+
+    static void respond(HttpExchange exchange, int status, String type, String body) throws IOException {
+        try (exchange) {
+            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", type);
+            exchange.sendResponseHeaders(status, bytes.length);
+            for (int offset = 0; offset < bytes.length; offset += WRITE_BYTES) {
+                exchange.getResponseBody().write(bytes, offset, Math.min(WRITE_BYTES, bytes.length - offset));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        executor.close();
+    }
+}

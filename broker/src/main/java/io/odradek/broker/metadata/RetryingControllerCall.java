@@ -1,0 +1,125 @@
+package io.odradek.broker.metadata;
+
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import io.odradek.controller.image.config.HostPort;
+import io.odradek.wire.control.NotController;
+import io.odradek.wire.runtime.ControlTarget;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** One request to the active controller, tried until it is answered or its time is up. */
+final class RetryingControllerCall<Q, R> {
+    /** A change of controllers is over by then; who still has no answer is in less of a hurry. */
+    private static final int FAST_ATTEMPTS = 25;
+
+    private static final int SLOW_BACKOFF_FACTOR = 5;
+
+    private final GrpcControlTransport transport;
+    private final MethodDescriptor<Q, R> method;
+    private final UnaryOperator<Q> markAsRetry;
+    private final GrpcControlTransport.NotControllerExtractor<R> notControllerOf;
+    private final long deadlineNanos;
+    private final long attemptTimeoutMs;
+    private final CompletableFuture<R> result = new CompletableFuture<>();
+    private Q request;
+    private int attempts;
+    private String lastError = "nobody was asked yet";
+
+    /**
+     * @param markAsRetry makes of the request what is asked when the last answer may have got lost
+     */
+    RetryingControllerCall(
+            GrpcControlTransport transport,
+            MethodDescriptor<Q, R> method,
+            Q request,
+            UnaryOperator<Q> markAsRetry,
+            GrpcControlTransport.NotControllerExtractor<R> notControllerOf,
+            long deadlineNanos,
+            long attemptTimeoutMs) {
+        this.transport = transport;
+        this.method = method;
+        this.request = request;
+        this.markAsRetry = markAsRetry;
+        this.notControllerOf = notControllerOf;
+        this.deadlineNanos = deadlineNanos;
+        this.attemptTimeoutMs = attemptTimeoutMs;
+    }
+
+    /** Told on the transport's shard. */
+    CompletableFuture<R> start() {
+        attempt();
+        return result;
+    }
+
+    private void attempt() {
+        long remainingMs =
+                TimeUnit.NANOSECONDS.toMillis(deadlineNanos - transport.shard().nanoTime());
+        if (remainingMs <= 0 || transport.isClosed()) {
+            transport
+                    .shard()
+                    .execute(() -> result.completeExceptionally(new ControllerUnavailableException(
+                            "no active controller answered in time; last: " + lastError)));
+            return;
+        }
+        HostPort target = transport.locator().target();
+        CallOptions options =
+                CallOptions.DEFAULT.withDeadlineAfter(Math.min(remainingMs, attemptTimeoutMs), TimeUnit.MILLISECONDS);
+        ClientCalls.asyncUnaryCall(transport.channel(target).newCall(method, options), request, new ResponseObserver(target));
+    }
+
+    private void retry(boolean immediately) {
+        attempts++;
+        long backoffMs = attempts > FAST_ATTEMPTS ? SLOW_BACKOFF_FACTOR * transport.retryMs() : 0;
+        transport
+                .shard()
+                .schedule(
+                        this::attempt,
+                        TimeUnit.MILLISECONDS.toNanos(Math.max(backoffMs, immediately ? 0 : transport.retryMs())));
+    }
+
+    /** Hears the answer of one controller. */
+    private final class ResponseObserver implements StreamObserver<R> {
+        private final HostPort controller;
+        private @Nullable R value;
+
+        ResponseObserver(HostPort controller) {
+            this.controller = controller;
+        }
+
+        @Override
+        public void onNext(R response) {
+            value = response;
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            lastError = controller + ": " + ControlTarget.why(Status.fromThrowable(failure));
+            transport.locator().unreachable(controller);
+            request = markAsRetry.apply(request);
+            retry(false);
+        }
+
+        @Override
+        public void onCompleted() {
+            R response = value;
+            if (response == null) {
+                onError(Status.INTERNAL.withDescription("no answer").asException());
+                return;
+            }
+            Optional<NotController> notController = notControllerOf.find(response);
+            if (notController.isPresent()) {
+                lastError = controller + " is not the active controller";
+                retry(transport.locator().notController(controller, notController.get()));
+            } else {
+                transport.shard().execute(() -> result.complete(response));
+            }
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.odradek.broker.metrics;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How long a scrape waits for an answer: who watches wants to hear of the rest, above all when a part hangs. */
+final class ScrapeTimeout {
+    private static final Logger LOG = LoggerFactory.getLogger(ScrapeTimeout.class);
+    private static final long TIMEOUT_MS = 2_000;
+
+    private ScrapeTimeout() {}
+
+    static <T> T await(CompletableFuture<T> future, T fallback) {
+        return await(future, TIMEOUT_MS, fallback);
+    }
+
+    /** All the answers, or none: a part of a sum would look like the whole. */
+    static <T> Optional<List<T>> awaitAll(List<CompletableFuture<T>> futures) {
+        return await(
+                CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+                        .thenApply(_ -> Optional.of(
+                                futures.stream().map(CompletableFuture::join).toList())),
+                Optional.empty());
+    }
+
+    static <T> T await(CompletableFuture<T> future, long timeoutMs, T fallback) {
+        try {
+            return future.get(timeoutMs, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            LOG.debug("A part of the metrics took more than {} ms.", timeoutMs);
+            return fallback;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return fallback;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        }
+    }
+}

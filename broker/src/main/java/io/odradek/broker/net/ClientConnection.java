@@ -1,0 +1,491 @@
+package io.odradek.broker.net;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.odradek.broker.security.AuthFailureMessages;
+import io.odradek.broker.security.LoginAuditLog;
+import io.odradek.broker.security.LoginSettings;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.message.ApiVersionsRequest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client's connection: frames in, answers out in the same order. Confined to its loop, which
+ * may become another one ({@link EventLoopAffinity}).
+ *
+ * <p>Reading stops between two requests while too many are unanswered, while the next one waits for
+ * earlier ones ({@link RequestOrder}) or memory ({@link RequestAdmission}), while the client does not take its answers, or after it took more than
+ * its share; TCP then makes the client wait.
+ */
+final class ClientConnection extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+
+    /** A frame that stops growing for so long gives its memory back. */
+    private static final long STALLED_FRAME_MS = 30_000;
+
+    /** How long a client may take to authenticate. */
+    private static final long AUTHENTICATION_TIMEOUT_MS = 30_000;
+
+    private final SocketServerContext port;
+    private final ClientEndpoint peer;
+    private final ResponseQueue responses;
+    private final RequestOrder order = new RequestOrder();
+    private final RequestAdmission admission;
+    private final RequestDispatcher dispatcher;
+    private final EventLoopAffinity affinity;
+    private final ServerAuthenticator authenticator;
+    private final long idleNanos;
+    private @Nullable ChannelHandlerContext ctx;
+    private @Nullable FrameAssembler frames;
+    private long lastReadNanos = System.nanoTime();
+    private ClientSoftware software = ClientSoftware.UNKNOWN;
+    private int muteCount;
+    private boolean reading;
+    private boolean dispatching;
+    private boolean flushPending;
+    private volatile boolean closed; // Asked by other threads, too.
+
+    ClientConnection(SocketServerContext port, ClientEndpoint peer, RequestDispatcher dispatcher, EventLoopAffinity affinity, LoginSettings logins) {
+        this.authenticator = new ServerAuthenticator(logins, InstantSource.system(), new LoginTransport());
+        this.affinity = affinity;
+        this.port = port;
+        this.peer = peer;
+        this.dispatcher = dispatcher;
+        this.responses = new ResponseQueue(port, affinity.isEncrypted());
+        this.admission = new RequestAdmission(this, port);
+        this.idleNanos = TimeUnit.MILLISECONDS.toNanos(port.settings().idleMs());
+    }
+
+    ClientEndpoint peer() {
+        return peer;
+    }
+
+    ServerAuthenticator authenticator() {
+        return authenticator;
+    }
+
+    ClientSoftware software() {
+        return software;
+    }
+
+    void onApiVersions(ApiVersionsRequest request) {
+        software = new ClientSoftware(request.clientSoftwareName(), request.clientSoftwareVersion(), peer.port());
+    }
+
+    EventLoopShard shard() {
+        return affinity.shard();
+    }
+
+    /** The request that is being handled has all its work there. */
+    void worksOn(Shard shard) {
+        ChannelHandlerContext context = ctx;
+        if (affinity.worksOn(shard) && context != null && !closed) {
+            affinity.migrate(context.channel(), () -> onMigrated(context), () -> close(context));
+        }
+    }
+
+    /** On the new loop: what was left half written goes on. */
+    private void onMigrated(ChannelHandlerContext context) {
+        flushNow(context);
+        sendResponses(context);
+        dispatchFrames(context);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        ctx = context;
+        frames = new FrameAssembler(context.alloc(), port.settings().frameBytesMax(), "socket.request.max.bytes");
+        port.metrics().connectionOpened();
+        checkIdleLater(context, idleNanos);
+        if (!authenticator.isAuthenticated()) {
+            updateFrameLimits(frames);
+            schedule(() -> onAuthenticationTimeout(context), TimeUnit.MILLISECONDS.toNanos(AUTHENTICATION_TIMEOUT_MS));
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (closed || frames == null) {
+            bytes.release();
+            return;
+        }
+        lastReadNanos = System.nanoTime();
+        port.metrics().received(bytes.readableBytes());
+        reading = true;
+        frames.add(bytes);
+        if (authenticator.needsPrincipal()) {
+            // Not earlier: the first bytes show that a TLS handshake is complete.
+            afterStep(authenticator.buildPrincipal(), _ -> {});
+        }
+        dispatchFrames(context);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.cause() instanceof SSLException cause) {
+            // The message of this exception quotes what the client sent, which may be a password.
+            loginFailed(
+                    "SSL",
+                    "",
+                    cause instanceof NotSslRecordException ? "it does not use TLS" : AuthFailureMessages.describe(cause));
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    private void loginFailed(String mechanism, String claimedUser, String reason) {
+        LoginAuditLog.NODE.failed(peer.listener(), mechanism, claimedUser, peer.host(), reason);
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        reading = false;
+        flushNow(context);
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        sendResponses(context);
+        dispatchFrames(context);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        close(context);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof IOException) {
+            LOG.debug("The connection of {} broke: {}", peer, cause.getMessage());
+        } else {
+            LOG.error("Closing the connection of {} after an unexpected error.", peer, cause);
+        }
+        abort(context);
+    }
+
+    /** Dispatches whole frames until there are none or the client must wait. */
+    private void dispatchFrames(ChannelHandlerContext context) {
+        if (dispatching) {
+            return;
+        }
+        dispatching = true;
+        try {
+            while (!closed && frames != null) {
+                if (!mayRead(context, frames)) {
+                    context.channel().config().setAutoRead(false);
+                    return;
+                }
+                ByteBuf frame = frames.next();
+                if (frame == null) {
+                    context.channel().config().setAutoRead(true);
+                    return;
+                }
+                dispatcher.dispatch(this, frame, admission.transfer());
+            }
+        } catch (BadFrameException e) {
+            reject(context, String.valueOf(e.getMessage()));
+        } finally {
+            dispatching = false;
+        }
+    }
+
+    private void updateFrameLimits(FrameAssembler assembler) {
+        if (authenticator.isAuthenticated()) {
+            assembler.setLimits(FrameAssembler.MIN_FRAME_BYTES, port.settings().frameBytesMax(), "socket.request.max.bytes");
+        } else {
+            assembler.setLimits(
+                    authenticator.awaitsRawToken() ? 0 : FrameAssembler.MIN_FRAME_BYTES,
+                    Math.min(
+                            authenticator.settings().receiveBytesMax(),
+                            port.settings().frameBytesMax()),
+                    "sasl.server.max.receive.size, until it has authenticated");
+        }
+    }
+
+    private void onAuthenticationTimeout(ChannelHandlerContext context) {
+        if (!closed && !authenticator.isAuthenticated()) {
+            reject(context, "it did not authenticate within half a minute");
+        }
+    }
+
+    /** Responds when an authentication step completes, and resumes reading if the step ran on another thread. */
+    <T> void afterStep(CompletableFuture<T> step, Consumer<T> respond) {
+        boolean waits = !step.isDone();
+        var _ = step.thenAccept(result -> {
+                    finishAuthenticationStep(() -> respond.accept(result));
+                    if (waits) {
+                        resumeReading();
+                    }
+                })
+                .exceptionally(failure -> {
+                    onLoopLater(() -> reject("its authentication failed: " + AuthFailureMessages.describe(failure)));
+                    return null;
+                });
+    }
+
+    /** The client said something of who it is, and {@code respond} is to be sent for it. */
+    void finishAuthenticationStep(Runnable respond) {
+        if (authenticator.closeReason().isEmpty()) {
+            if (frames != null && !closed) {
+                updateFrameLimits(frames);
+            }
+            respond.run();
+        } else {
+            schedule(
+                    () -> {
+                        respond.run();
+                        reject(authenticator.closeReason());
+                    },
+                    TimeUnit.MILLISECONDS.toNanos(authenticator.settings().failureDelayMs()));
+        }
+    }
+
+    /** A frame with nothing but {@code message}, behind all that was answered. */
+    void send(ByteString message) {
+        ChannelHandlerContext context = ctx;
+        if (!closed && context != null) {
+            ByteBuf frame = context.alloc().directBuffer(FrameAssembler.LENGTH_BYTES + message.size());
+            var _ = context.write(frame.writeInt(message.size()).writeBytes(message.asReadOnlyByteBuffer()));
+            flushLater(context);
+        }
+    }
+
+    /** Whether the next request may be read, or the rest of it. */
+    private boolean mayRead(ChannelHandlerContext context, FrameAssembler frames) {
+        if (admission.isReserved()) {
+            return true;
+        }
+        if (muteCount > 0
+                || authenticator.isBusy()
+                || admission.isWaiting()
+                || responses.size() >= port.settings().inFlightMax()
+                || !context.channel().isWritable()) {
+            return false;
+        }
+        int length = frames.nextLength();
+        int apiKey = frames.nextApiKey();
+        return apiKey < 0 || (order.mayStart(apiKey) && admission.tryAdmit(apiKey, length, frames.arrived()));
+    }
+
+    void mute(int milliseconds) {
+        if (!closed) {
+            muteCount++;
+            schedule(
+                    () -> {
+                        muteCount--;
+                        resumeReading();
+                    },
+                    TimeUnit.MILLISECONDS.toNanos(milliseconds));
+        }
+    }
+
+    /** There is memory for the next request now, or its time has come. */
+    void resumeReading() {
+        ChannelHandlerContext context = ctx;
+        if (context != null) {
+            // It was not the client that was silent.
+            lastReadNanos = System.nanoTime();
+            dispatchFrames(context);
+        }
+    }
+
+    /** Takes its place in the order of answers. */
+    void begin(InFlightRequest inFlightRequest) {
+        responses.add(inFlightRequest);
+        order.started(inFlightRequest.key);
+    }
+
+    /** An answer is there; every answer that is next in order leaves. */
+    void completed(InFlightRequest inFlightRequest) {
+        inFlightRequest.complete();
+        order.completed(inFlightRequest.key);
+        ChannelHandlerContext context = ctx;
+        if (closed || context == null) {
+            ResponseQueue.drop(inFlightRequest);
+            return;
+        }
+        sendResponses(context);
+        if (!reading) {
+            dispatchFrames(context);
+        }
+    }
+
+    private void sendResponses(ChannelHandlerContext context) {
+        try {
+            if (responses.write(context)) {
+                flushLater(context);
+            }
+        } catch (ResponseWriteException e) {
+            LOG.error("{}; closing the connection of {}.", e.getMessage(), peer, e.getCause());
+            abort(context);
+        }
+    }
+
+    /** Answers of one turn of the loop leave in one system call. */
+    private void flushLater(ChannelHandlerContext context) {
+        if (reading || flushPending) {
+            return;
+        }
+        flushPending = true;
+        context.executor().execute(() -> onLoop(() -> flushNow(context)));
+    }
+
+    private void flushNow(ChannelHandlerContext context) {
+        flushPending = false;
+        context.flush();
+        responses.flushed(context);
+    }
+
+    /** Closes, saying why. */
+    void reject(ChannelHandlerContext context, String reason) {
+        port.rejected(peer, reason);
+        close(context);
+    }
+
+    void reject(String reason) {
+        ChannelHandlerContext context = ctx;
+        if (context != null) {
+            reject(context, reason);
+        }
+    }
+
+    /** Closes, after what was written. */
+    private void close(ChannelHandlerContext context) {
+        if (!closed) {
+            context.flush();
+            abort(context);
+        }
+    }
+
+    /** Closes without another byte: what was written last may be a part of an answer. */
+    private void abort(ChannelHandlerContext context) {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (frames != null) {
+            frames.close();
+        }
+        authenticator.closed();
+        admission.close();
+        responses.close();
+        affinity.onClosed();
+        port.metrics().connectionClosed();
+        var _ = context.close().addListener(_ -> responses.flushed(context));
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void onLoop(Runnable task) {
+        ChannelHandlerContext context = ctx;
+        if (context == null) {
+            throw new IllegalStateException("not connected yet");
+        }
+        // Not the context's executor: it may be the one of before when other threads ask.
+        EventLoop loop = context.channel().eventLoop();
+        if (loop.inEventLoop()) {
+            task.run();
+        } else {
+            loop.execute(() -> onLoop(task));
+        }
+    }
+
+    /** From any thread, and never at once. Forgotten when the port has closed. */
+    void onLoopLater(Runnable task) {
+        ChannelHandlerContext context = ctx;
+        if (context != null) {
+            try {
+                context.channel().eventLoop().execute(() -> onLoop(task));
+            } catch (RejectedExecutionException e) {
+                LOG.debug("The port of {} is closed.", peer, e);
+            }
+        }
+    }
+
+    private void schedule(Runnable task, long delayNanos) {
+        affinity.shard().schedule(() -> onLoop(task), delayNanos);
+    }
+
+    private void checkIdleLater(ChannelHandlerContext context, long delayNanos) {
+        long stalled = TimeUnit.MILLISECONDS.toNanos(STALLED_FRAME_MS);
+        long delay = delayNanos < 0 ? stalled : Math.min(delayNanos, stalled);
+        schedule(() -> checkIdle(context), delay);
+    }
+
+    private void checkIdle(ChannelHandlerContext context) {
+        if (closed) {
+            return;
+        }
+        long idleFor = System.nanoTime() - lastReadNanos;
+        boolean waiting = responses.size() > 0 || !context.channel().config().isAutoRead();
+        boolean stalled = idleFor >= TimeUnit.MILLISECONDS.toNanos(STALLED_FRAME_MS);
+        boolean partialFrame = frames != null && !frames.isEmpty();
+        if (partialFrame && stalled && context.channel().config().isAutoRead()) {
+            reject(context, "it stopped in the middle of a request");
+        } else if (admission.isOverdue(System.nanoTime())) {
+            reject(context, "it took more than half a minute to send a large request");
+        } else if (idleNanos >= 0 && !waiting && idleFor >= idleNanos) {
+            LOG.debug("Closing the connection of {}, idle for connections.max.idle.ms.", peer);
+            close(context);
+        } else {
+            checkIdleLater(context, idleNanos < 0 || waiting ? -1 : idleNanos - idleFor);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return peer.toString();
+    }
+
+    private final class LoginTransport implements ServerAuthenticator.Transport {
+        @Override
+        public Executor loop() {
+            return ClientConnection.this::onLoop;
+        }
+
+        @Override
+        public InetAddress address() {
+            return ((InetSocketAddress) Objects.requireNonNull(ctx).channel().remoteAddress()).getAddress();
+        }
+
+        @Override
+        public @Nullable SSLSession tlsSession() {
+            // A closed channel has lost its handlers; it must not pass for a plaintext one.
+            return affinity.isEncrypted()
+                    ? Objects.requireNonNull(ctx)
+                            .pipeline()
+                            .get(SslHandler.class)
+                            .engine()
+                            .getSession()
+                    : null;
+        }
+
+        @Override
+        public void failed(String mechanism, String claimedUser, String reason) {
+            loginFailed(mechanism, claimedUser, reason);
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.odradek.broker.net;
+
+import io.netty.buffer.ByteBuf;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.codec.Response;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One request on its way to its answer. Confined to its connection's loop, except {@link #reply},
+ * {@link #noReply} and {@link #close}, of which the first call wins, and {@link #recordsTaken}.
+ */
+final class InFlightRequest implements Responder {
+    private static final Logger LOG = LoggerFactory.getLogger(InFlightRequest.class);
+
+    private static final AtomicReferenceFieldUpdater<InFlightRequest, @Nullable ByteBuf> FRAME =
+            AtomicReferenceFieldUpdater.newUpdater(InFlightRequest.class, ByteBuf.class, "frame");
+
+    final ApiKey key;
+    final short version;
+    final int correlationId;
+    final long startNanos;
+    private final ClientConnection connection;
+    private final @Nullable MemoryBudget charged;
+
+    /** Null once nobody reads it any more. */
+    @SuppressWarnings("UnusedVariable") // It is read through FRAME.
+    private volatile @Nullable ByteBuf frame;
+
+    private final AtomicBoolean responded = new AtomicBoolean();
+    private @Nullable Response response;
+    private boolean complete;
+    private boolean fromFollower;
+    private long handledNanos;
+    private long completedNanos;
+
+    /**
+     * @param frame what the request still needs of it; null: nothing
+     * @param charged for the frame's bytes, null when nothing is
+     */
+    InFlightRequest(
+            ClientConnection connection,
+            @Nullable ByteBuf frame,
+            @Nullable MemoryBudget charged,
+            ApiKey key,
+            short version,
+            int correlationId,
+            long startNanos) {
+        this.connection = connection;
+        this.frame = frame;
+        this.charged = charged;
+        this.key = key;
+        this.version = version;
+        this.correlationId = correlationId;
+        this.startNanos = startNanos;
+    }
+
+    @Override
+    public void worksOn(Shard shard) {
+        connection.worksOn(shard);
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return !connection.isClosed();
+    }
+
+    @Override
+    public void recordsTaken() {
+        ByteBuf released = FRAME.getAndSet(this, null);
+        if (released != null) {
+            free(released, charged);
+        }
+    }
+
+    /** Ends the use of a frame, and what it costs. From any thread. */
+    static void free(ByteBuf frame, @Nullable MemoryBudget charged) {
+        int bytes = frame.readableBytes();
+        frame.release();
+        if (charged != null) {
+            charged.release(bytes);
+        }
+    }
+
+    @Override
+    public void pause(int milliseconds) {
+        if (milliseconds > 0) {
+            connection.onLoop(() -> connection.mute(milliseconds));
+        }
+    }
+
+    @Override
+    public void reply(Response response) {
+        respond(response);
+    }
+
+    @Override
+    public void noReply() {
+        respond(null);
+    }
+
+    @Override
+    public void close(String reason) {
+        respond(null);
+        connection.onLoop(() -> connection.reject(reason));
+    }
+
+    private void respond(@Nullable Response response) {
+        if (!responded.compareAndSet(false, true)) {
+            LOG.error("A second answer to one {} request of {} was dropped; this is a bug.", key, connection);
+            return;
+        }
+        this.response = response;
+        connection.onLoop(() -> connection.completed(this));
+    }
+
+    boolean hasResponded() {
+        return responded.get();
+    }
+
+    /** It is the fetch of a broker. */
+    void markFromFollower() {
+        fromFollower = true;
+    }
+
+    /** The handler has done what could be done at once. */
+    void handled(long nowNanos) {
+        handledNanos = nowNanos;
+    }
+
+    /** On the loop: the answer is there, the request's bytes are not needed any more. */
+    void complete() {
+        complete = true;
+        completedNanos = System.nanoTime();
+        recordsTaken();
+    }
+
+    boolean isComplete() {
+        return complete;
+    }
+
+    /** Its answer is sent: adds what it spent its time with. */
+    void recordMetrics(NetworkMetrics metrics) {
+        if (response != null) {
+            metrics.times(key).recordErrors(response);
+        }
+        RequestStats times = key == ApiKey.FETCH ? metrics.fetchTimes(fromFollower) : metrics.times(key);
+        long handled = handledNanos == 0 ? completedNanos : handledNanos;
+        times.add(
+                version,
+                handled - startNanos,
+                Math.max(0, completedNanos - handled),
+                System.nanoTime() - completedNanos);
+    }
+
+    /** Null where there is none to send. */
+    @Nullable
+    Response response() {
+        return response;
+    }
+}

@@ -1,0 +1,75 @@
+package io.odradek.broker.net;
+
+import com.google.protobuf.ByteString;
+import io.odradek.broker.security.AuthFailureMessages;
+import io.odradek.broker.security.SaslLogin;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.SaslAuthenticateRequest;
+import io.odradek.wire.message.SaslAuthenticateResponse;
+import io.odradek.wire.message.SaslHandshakeRequest;
+import io.odradek.wire.message.SaslHandshakeResponse;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Shows another broker who this one is: first of all, and when that ends. Confined to its connection's loop. */
+final class InterBrokerAuthenticator {
+    private static final short HANDSHAKE_VERSION = 1;
+    private static final short AUTHENTICATE_VERSION = 2;
+
+    private final PeerConnection connection;
+    private final SaslLogin login;
+    private final Executor loop;
+    private final SaslLogin.Conversation conversation;
+
+    InterBrokerAuthenticator(PeerConnection connection, SaslLogin login, String host, Executor loop) {
+        this.loop = loop;
+        this.connection = connection;
+        this.login = login;
+        this.conversation = login.begin(host);
+    }
+
+    void start() {
+        connection.send(new SaslHandshakeRequest(login.mechanism()), HANDSHAKE_VERSION);
+    }
+
+    void response(Response response) {
+        switch (response) {
+            case SaslHandshakeResponse handshake
+            when handshake.errorCode() == ErrorCode.NONE.code() -> after(conversation.firstAsync(), this::sendToken);
+            case SaslHandshakeResponse handshake ->
+                connection.fail("it does not take this broker's sasl.mechanism.inter.broker.protocol, %s, but %s"
+                        .formatted(login.mechanism(), String.join(", ", handshake.mechanisms())));
+            case SaslAuthenticateResponse authResponse when authResponse.errorCode() == ErrorCode.NONE.code() -> onChallenge(authResponse);
+            case SaslAuthenticateResponse authResponse ->
+                connection.fail("it refused this broker's login (listener.name.NAME.%s.sasl.jaas.config): %s"
+                        .formatted(login.mechanism().toLowerCase(Locale.ROOT), authResponse.errorMessage()));
+            default -> throw new IllegalStateException("nothing else was asked");
+        }
+    }
+
+    private void onChallenge(SaslAuthenticateResponse authResponse) {
+        after(
+                conversation.nextAsync(ByteString.copyFrom(authResponse.authBytes())),
+                next -> next.ifPresentOrElse(this::sendToken, () -> connection.onAuthenticated(authResponse.sessionLifetimeMs())));
+    }
+
+    /** Continues on the loop, since Kerberos steps complete on other threads. */
+    private <T> void after(CompletableFuture<T> step, Consumer<T> next) {
+        var _ = step.whenCompleteAsync(
+                (result, failure) -> {
+                    if (failure != null) {
+                        connection.fail(AuthFailureMessages.describe(failure));
+                    } else if (!connection.isClosed()) {
+                        next.accept(result);
+                    }
+                },
+                loop);
+    }
+
+    private void sendToken(ByteString message) {
+        connection.send(new SaslAuthenticateRequest(message.asReadOnlyByteBuffer()), AUTHENTICATE_VERSION);
+    }
+}

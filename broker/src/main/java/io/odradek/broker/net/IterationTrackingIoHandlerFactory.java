@@ -1,0 +1,123 @@
+package io.odradek.broker.net;
+
+import io.netty.channel.IoHandle;
+import io.netty.channel.IoHandler;
+import io.netty.channel.IoHandlerContext;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.IoRegistration;
+import io.netty.util.concurrent.ThreadAwareExecutor;
+import io.odradek.log.shard.Turn;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets Netty's event loops tell when a turn begins and ends. A loop asks whether it may wait before
+ * it does, and whether to measure when it has waited: these two questions are its heartbeat.
+ * Thread-safe.
+ */
+final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
+    private final IoHandlerFactory delegate;
+    private final List<Turn> iterations = new CopyOnWriteArrayList<>();
+
+    IterationTrackingIoHandlerFactory(IoHandlerFactory delegate) {
+        this.delegate = delegate;
+    }
+
+    /** Of all loops made so far. */
+    List<Turn> iterations() {
+        return iterations;
+    }
+
+    @Override
+    public IoHandler newHandler(ThreadAwareExecutor loop) {
+        Turn turn = new Turn();
+        iterations.add(turn);
+        return new TrackingIoHandler(delegate.newHandler(loop), turn);
+    }
+
+    /** Confined to its loop, but for {@link #wakeup}. */
+    private static final class TrackingIoHandler implements IoHandler {
+        private final IoHandler delegate;
+        private final Turn turn;
+        private @Nullable TrackingContext trackingContext;
+
+        TrackingIoHandler(IoHandler delegate, Turn turn) {
+            this.delegate = delegate;
+            this.turn = turn;
+        }
+
+        @Override
+        public void initialize() {
+            turn.inThisThread();
+            delegate.initialize();
+        }
+
+        @SuppressWarnings("ReferenceEquality") // Asks for this very context.
+        @Override
+        public int run(IoHandlerContext context) {
+            if (trackingContext == null || trackingContext.delegate != context) {
+                trackingContext = new TrackingContext(context, turn);
+            }
+            return delegate.run(trackingContext);
+        }
+
+        @Override
+        public void prepareToDestroy() {
+            delegate.prepareToDestroy();
+        }
+
+        @Override
+        public void destroy() {
+            turn.ends();
+            delegate.destroy();
+        }
+
+        @Override
+        public IoRegistration register(IoHandle handle) throws Exception {
+            return delegate.register(handle);
+        }
+
+        @Override
+        public void wakeup() {
+            delegate.wakeup();
+        }
+
+        @Override
+        public boolean isCompatible(Class<? extends IoHandle> type) {
+            return delegate.isCompatible(type);
+        }
+    }
+
+    private record TrackingContext(IoHandlerContext delegate, Turn turn) implements IoHandlerContext {
+        @Override
+        public boolean canBlock() {
+            boolean mayBlock = delegate.canBlock();
+            if (mayBlock) {
+                turn.ends();
+            }
+            return mayBlock;
+        }
+
+        @Override
+        public boolean shouldReportActiveIoTime() {
+            turn.begins();
+            return delegate.shouldReportActiveIoTime();
+        }
+
+        @Override
+        public void reportActiveIoTime(long nanos) {
+            delegate.reportActiveIoTime(nanos);
+        }
+
+        @Override
+        public long delayNanos(long now) {
+            return delegate.delayNanos(now);
+        }
+
+        @Override
+        public long deadlineNanos() {
+            return delegate.deadlineNanos();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.odradek.broker.net;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.DoubleAdder;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.stream.IntStream;
+
+/** How times are spread, finely enough for percentiles. Thread-safe; a reader may see a part of the latest. */
+public final class LatencyHistogram {
+    /** No time at all; then from 1/64 ms to 65 s, two classes to a doubling. One more class has the rest. */
+    private static final long[] BOUNDS_NANOS = IntStream.rangeClosed(0, 45)
+            .mapToLong(i -> i == 0 ? 0 : Math.round(15_625 * Math.pow(2, (i - 1) / 2.0)))
+            .toArray();
+
+    private final AtomicLongArray buckets = new AtomicLongArray(BOUNDS_NANOS.length + 1);
+    private final DoubleAdder sum = new DoubleAdder();
+    private final DoubleAdder squares = new DoubleAdder();
+    private final LongAccumulator min = new LongAccumulator(Math::min, Long.MAX_VALUE);
+    private final LongAccumulator max = new LongAccumulator(Math::max, 0);
+
+    /** In seconds; zeros where nothing was counted. */
+    public record Summary(List<Long> counts, long count, double sum, double min, double max, double deviation) {}
+
+    public void add(long nanos) {
+        min.accumulate(nanos);
+        max.accumulate(nanos);
+        sum.add((double) nanos);
+        squares.add((double) nanos * nanos);
+        int found = Arrays.binarySearch(BOUNDS_NANOS, nanos);
+        buckets.incrementAndGet(found < 0 ? -found - 1 : found);
+    }
+
+    /** Seconds up to which each class goes; the last has no end. */
+    public static List<Double> bounds() {
+        return IntStream.rangeClosed(0, BOUNDS_NANOS.length)
+                .mapToObj(i -> i < BOUNDS_NANOS.length ? BOUNDS_NANOS[i] / 1e9 : Double.POSITIVE_INFINITY)
+                .toList();
+    }
+
+    /** Of these together. */
+    public static Summary summary(List<LatencyHistogram> parts) {
+        long[] counts = new long[BOUNDS_NANOS.length + 1];
+        double sum = 0;
+        double squares = 0;
+        long min = Long.MAX_VALUE;
+        long max = 0;
+        for (LatencyHistogram part : parts) {
+            Arrays.setAll(counts, i -> counts[i] + part.buckets.get(i));
+            sum += part.sum.sum();
+            squares += part.squares.sum();
+            min = Math.min(min, part.min.get());
+            max = Math.max(max, part.max.get());
+        }
+        long count = Arrays.stream(counts).sum();
+        double variance = count < 2 ? 0 : Math.max(0, squares - sum * sum / count) / (count - 1);
+        return new Summary(
+                Arrays.stream(counts).boxed().toList(),
+                count,
+                sum / 1e9,
+                Math.min(min, max) / 1e9,
+                max / 1e9,
+                Math.sqrt(variance) / 1e9);
+    }
+}

@@ -1,0 +1,145 @@
+package io.odradek.broker.net;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import io.odradek.wire.api.ApiKey;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Names and counts of the Kafka port. Thread-safe. */
+public final class NetworkMetrics {
+    private final LongAdder connections = new LongAdder();
+    private final LongAdder accepted = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
+    private final LongAdder bytesIn = new LongAdder();
+    private final LongAdder bytesOut = new LongAdder();
+    private final LongAdder memoryWaits = new LongAdder();
+    private volatile LongSupplier requestBytes = () -> 0;
+    private volatile LongSupplier responseBytes = () -> 0;
+    private final Map<ApiKey, RequestStats> requests = new EnumMap<>(ApiKey.class);
+    private final RequestStats consumers;
+    private final RequestStats followers;
+
+    public NetworkMetrics() {
+        this(false);
+    }
+
+    /** @param detailed whether {@link RequestDetails} are measured */
+    public NetworkMetrics(boolean detailed) {
+        consumers = new RequestStats("FetchConsumer", detailed, List.of());
+        followers = new RequestStats("FetchFollower", detailed, List.of());
+        for (ApiKey key : ApiKey.values()) {
+            requests.put(
+                    key,
+                    new RequestStats(
+                            key.apiName(), detailed, key == ApiKey.FETCH ? List.of(consumers, followers) : List.of()));
+        }
+    }
+
+    void connectionOpened() {
+        connections.increment();
+        accepted.increment();
+    }
+
+    void connectionClosed() {
+        connections.decrement();
+    }
+
+    void rejected() {
+        rejected.increment();
+    }
+
+    void received(int bytes) {
+        bytesIn.add(bytes);
+    }
+
+    void sent(int bytes) {
+        bytesOut.add(bytes);
+    }
+
+    void waitedForMemory() {
+        memoryWaits.increment();
+    }
+
+    RequestStats times(ApiKey key) {
+        return Objects.requireNonNull(requests.get(key), "there is one of each");
+    }
+
+    /** Of each kind of request. */
+    public Collection<RequestStats> times() {
+        return requests.values();
+    }
+
+    /** The same, and fetches once more, by who asks. */
+    public Collection<RequestStats> timesWithFetchers() {
+        return Stream.concat(times().stream(), Stream.of(consumers, followers)).toList();
+    }
+
+    RequestStats fetchTimes(boolean fromFollower) {
+        return fromFollower ? followers : consumers;
+    }
+
+    /** What is charged to the budgets of the port. */
+    void trackMemory(LongSupplier requests, LongSupplier responses) {
+        requestBytes = requests;
+        responseBytes = responses;
+    }
+
+    /** Requests answered so far. */
+    public long requests(ApiKey key) {
+        return times(key).count();
+    }
+
+    /** Shows everything in {@code registry}; the names follow Kafka's MBeans. */
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder("kafka.network.connections", connections, LongAdder::sum)
+                .description("Connections open now")
+                .register(registry);
+        counter(registry, "kafka.network.connections.accepted", accepted, "Connections accepted");
+        counter(
+                registry,
+                "kafka.network.connections.rejected",
+                rejected,
+                "Connections closed because of what they sent");
+        counter(registry, "kafka.network.bytes.in", bytesIn, "Bytes of requests");
+        counter(registry, "kafka.network.bytes.out", bytesOut, "Bytes of responses");
+        counter(
+                registry,
+                "kafka.network.memory.waits",
+                memoryWaits,
+                "Times reading waited for queued.max.request.bytes");
+        Gauge.builder("kafka.network.memory.requests", this, it -> it.requestBytes.getAsLong())
+                .description("Bytes of requests whose records are not in the log yet")
+                .baseUnit("bytes")
+                .register(registry);
+        Gauge.builder("kafka.network.memory.answers", this, it -> it.responseBytes.getAsLong())
+                .description("Bytes of records copied for clients that have not taken them yet")
+                .baseUnit("bytes")
+                .register(registry);
+        for (ApiKey key : ApiKey.values()) {
+            FunctionCounter.builder("kafka.network.requests", times(key), RequestStats::count)
+                    .tag("request", key.apiName())
+                    .description("Requests answered")
+                    .register(registry);
+            TimeGauge.builder("kafka.network.requests.time", times(key), TimeUnit.SECONDS, RequestStats::seconds)
+                    .tag("request", key.apiName())
+                    .description("Time from request to answer, summed")
+                    .register(registry);
+        }
+    }
+
+    private static void counter(MeterRegistry registry, String name, LongAdder adder, String doc) {
+        FunctionCounter.builder(name, adder, LongAdder::doubleValue)
+                .description(doc)
+                .register(registry);
+    }
+}

@@ -1,0 +1,21 @@
+package io.odradek.broker.queue;
+
+/**
+ * How much a member takes.
+ *
+ * @param exact whether no more than {@code records} are acquired even where a batch has more (KIP-1206)
+ * @param minOneBatch whether the first batch is taken even when it is larger than {@code bytes}
+ */
+public record AcquireLimits(int records, int bytes, boolean exact, boolean minOneBatch) {
+    public static final AcquireLimits NONE = new AcquireLimits(0, 0, true, false);
+
+    boolean isExhausted() {
+        return records <= 0 || bytes <= 0;
+    }
+
+    AcquireLimits minus(long acquiredRecords, int acquiredBytes) {
+        return acquiredRecords == 0
+                ? this
+                : new AcquireLimits((int) Math.max(0, records - acquiredRecords), Math.max(0, bytes - acquiredBytes), exact, false);
+    }
+}

@@ -1,0 +1,37 @@
+package io.odradek.broker.queue;
+
+import io.odradek.broker.coordinator.share.OffsetSpan;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.wire.api.ErrorCode;
+import java.util.List;
+
+/**
+ * What a member gets of one partition.
+ *
+ * @param slices whole batches, in order, which have the acquired records and perhaps others; whoever holds this closes them
+ * @param acquired with their delivery counts
+ * @param unchecked whether the slices may have to come from the disk, and were not checked lately
+ */
+public record AcquisitionResult(ErrorCode error, List<LogSlice> slices, List<OffsetSpan<Integer>> acquired, boolean unchecked) {
+    public static final AcquisitionResult EMPTY = failed(ErrorCode.NONE);
+
+    static AcquisitionResult failed(ErrorCode error) {
+        return new AcquisitionResult(error, List.of(), List.of(), false);
+    }
+
+    long records() {
+        long records = 0;
+        for (OffsetSpan<Integer> span : acquired) {
+            records += span.size();
+        }
+        return records;
+    }
+
+    int bytes() {
+        int bytes = 0;
+        for (LogSlice slice : slices) {
+            bytes += slice.sizeInBytes();
+        }
+        return bytes;
+    }
+}

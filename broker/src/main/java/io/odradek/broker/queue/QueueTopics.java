@@ -1,9 +1,0 @@
-package io.odradek.broker.queue;
-
-/** Has the topics created that queues need. Thread-safe; both return at once, and may be called again and again. */
-public interface QueueTopics {
-    /** {@code __share_group_state}. */
-    void createStateTopic();
-
-    void createDeadLetterTopic(String name);
-}

@@ -1,0 +1,57 @@
+package io.odradek.broker.queue;
+
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.queue.rules.SharePartitionSettings;
+import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** What the share partitions of one shard work with. */
+record SharePartitionContext(
+        Shard shard,
+        Executor io,
+        ShardReplicas replicas,
+        MetadataView metadata,
+        SharePartitionSettings settings,
+        ShareTopicCreation topics,
+        ShareStateClient states,
+        SharePartitionStats stats) {
+
+    /** What one batch may unpack to when its records are looked at. */
+    static final int DECOMPRESSED_BYTES_MAX =
+            (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
+
+    StepTime now() {
+        return new StepTime(TimeUnit.NANOSECONDS.toMillis(shard.nanoTime()), shard.wallClockMs());
+    }
+
+    Shard.Timer after(long ms, Runnable task) {
+        return shard.schedule(task, TimeUnit.MILLISECONDS.toNanos(ms));
+    }
+
+    /** Runs {@code work} on an I/O thread, and gives what it made to the shard. */
+    <T> void runOnIoThread(Supplier<T> work, Consumer<T> then) {
+        io.execute(() -> {
+            T result = work.get();
+            shard.execute(() -> then.accept(result));
+        });
+    }
+
+    /** Reads the slice and closes it. Blocks. */
+    static ByteBuffer bytes(LogSlice slice) throws IOException {
+        try (slice) {
+            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
+            if (slice.copyTo(bytes) < slice.sizeInBytes()) {
+                throw new IOException("A truncation has shortened the " + slice);
+            }
+            return bytes.flip();
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.odradek.broker.queue;
+
+import io.odradek.broker.coordinator.share.ShareCoordinator;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
+import io.odradek.broker.coordinator.share.ShareState;
+import io.odradek.broker.queue.rules.InFlightRecords;
+import io.odradek.broker.queue.rules.ShareGroupConfig;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A share partition on a follower, for as long as its leader asks for that: a ledger that knows the delayed records
+ * from this replica's log, and what is done from the coordinator. So they stay on time when this broker comes to lead.
+ * It delivers nothing and writes nothing. Confined to its shard.
+ */
+final class StandbySharePartition {
+    /** So often a leader says that it is wanted, and so often it asks what has changed. */
+    static final long RENEW_INTERVAL_MS = 1_000;
+
+    /** It ends when nobody has said so for this long. */
+    private static final long LEASE_MS = 5 * RENEW_INTERVAL_MS;
+
+    private static final int SPANS_PER_SLICE = 1_000;
+
+    /**
+     * A ledger that has followed the coordinator.
+     *
+     * @param version how far
+     */
+    record StandbyState(InFlightRecords inFlight, int stateEpoch, long version) {
+        /** Brings it up to date; null if the group has begun anew meanwhile. */
+        @Nullable
+        StandbyState after(ShareState changes, long newVersion, long wallMs) {
+            return changes.stateEpoch() == stateEpoch && inFlight.follow(changes, wallMs)
+                    ? new StandbyState(inFlight, stateEpoch, newVersion)
+                    : null;
+        }
+
+        static long versionOf(@Nullable StandbyState standbyState) {
+            return standbyState == null ? ShareCoordinator.NO_VERSION : standbyState.version;
+        }
+    }
+
+    private final SharePartitionContext tools;
+    private final SharePartitionKey key;
+    private final int leaderEpoch;
+    private final Runnable onClose;
+    private @Nullable StandbyState standbyState;
+    private @Nullable ReadAheadScanner scanner;
+    private long renewedMs;
+    private int reportedDelayed;
+    private boolean readInFlight;
+    private boolean ended;
+
+    /**
+     * @param leaderEpoch in which this broker follows in sync
+     * @param onClose told when it has ended
+     */
+    StandbySharePartition(SharePartitionContext tools, SharePartitionKey key, int leaderEpoch, Runnable onClose) {
+        this.tools = tools;
+        this.key = key;
+        this.leaderEpoch = leaderEpoch;
+        this.onClose = onClose;
+        Shard.Timer _ = tools.after(LEASE_MS, this::expire);
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    /** Its leader still wants it. */
+    void renew() {
+        renewedMs = tools.now().monotonicMs();
+        if (!readInFlight) {
+            readInFlight = true;
+            tools.states().read(key, ShareCoordinator.READ_ONLY_EPOCH, StandbyState.versionOf(standbyState), this::onState);
+        }
+    }
+
+    private void onState(ShareCoordinator.Outcome outcome) {
+        ShareState stored = outcome.state();
+        if (ended || outcome.error() != ErrorCode.NONE || stored.startOffset() == ShareState.UNINITIALIZED) {
+            readInFlight = false;
+            return;
+        }
+        if (standbyState == null) {
+            InFlightRecords inFlight = InFlightRecords.forStandby(stored.startOffset());
+            PartitionKey partition = key.partitionKey();
+            scanner = new ReadAheadScanner(tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.STANDBY, this::scan);
+            standbyState = new StandbyState(inFlight, stored.stateEpoch(), ShareCoordinator.NO_VERSION);
+        }
+        follow(stored, outcome.version());
+    }
+
+    /** A whole state is taken in by pieces; the mark counts after the last. */
+    private void follow(ShareState changes, long version) {
+        if (standbyState == null) {
+            return;
+        }
+        int spans = changes.records().size();
+        boolean last = spans <= SPANS_PER_SLICE;
+        standbyState = standbyState.after(
+                changes.part(0, Math.min(spans, SPANS_PER_SLICE)),
+                last ? version : standbyState.version,
+                tools.now().wallMs());
+        if (standbyState == null) {
+            end();
+        } else if (last) {
+            readInFlight = false;
+            scan();
+        } else {
+            Shard.Timer _ = tools.after(1, () -> follow(changes.part(SPANS_PER_SLICE, spans), version));
+        }
+    }
+
+    private void scan() {
+        if (!ended && standbyState != null && scanner != null) {
+            ShareGroupConfig rules = tools.settings().of(tools.metadata().current(), key.groupId());
+            updateGauge(standbyState.inFlight.delayedTimes());
+            scanner.maybeScan(rules);
+        }
+    }
+
+    private void updateGauge(int delayed) {
+        tools.stats().standbyDelayed.addAndGet(delayed - reportedDelayed);
+        reportedDelayed = delayed;
+    }
+
+    private void expire() {
+        long leftMs = renewedMs + LEASE_MS - tools.now().monotonicMs();
+        if (leftMs <= 0) {
+            end();
+        } else if (!ended) {
+            Shard.Timer _ = tools.after(leftMs, this::expire);
+        }
+    }
+
+    /**
+     * Ends, for this broker leads. Returns what it has, if that is of use: had another led between, the log might have
+     * been truncated.
+     */
+    @Nullable
+    StandbyState handOver(int newEpoch) {
+        @Nullable StandbyState state = newEpoch == leaderEpoch + 1 ? standbyState : null;
+        end();
+        return state;
+    }
+
+    void end() {
+        if (!ended) {
+            ended = true;
+            onClose.run();
+            updateGauge(0);
+            if (scanner != null) {
+                scanner.end();
+            }
+            standbyState = null;
+            scanner = null;
+        }
+    }
+}

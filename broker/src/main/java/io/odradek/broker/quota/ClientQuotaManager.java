@@ -1,0 +1,69 @@
+package io.odradek.broker.quota;
+
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.controller.image.AccessImage.QuotaEntity;
+import io.odradek.controller.image.quota.QuotaTrackers;
+import io.odradek.controller.image.quota.ClientQuotaLimits;
+import io.odradek.controller.image.quota.QuotaType;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PMap;
+
+/** What clients may take at this broker, and have taken. Thread-safe. */
+public final class ClientQuotaManager {
+    private final MetadataView metadata;
+    private final LongSupplier clock;
+    private final QuotaTrackers quotaTrackers;
+    private final ThrottleTimes throttled = new ThrottleTimes();
+    private volatile @Nullable CachedLimits cached;
+
+    private final RegisteredClientIds brokerIds = new RegisteredClientIds();
+
+    private record CachedLimits(PMap<QuotaEntity, PMap<String, Double>> from, ClientQuotaLimits clientQuotaLimits) {}
+
+    /**
+     * @param quotaTrackers of this broker
+     * @param clock in nanoseconds
+     */
+    public ClientQuotaManager(MetadataView metadata, QuotaTrackers quotaTrackers, LongSupplier clock) {
+        this.metadata = metadata;
+        this.quotaTrackers = quotaTrackers;
+        this.clock = clock;
+    }
+
+    public ThrottleTimes throttled() {
+        return throttled;
+    }
+
+    long nanoTime() {
+        return clock.getAsLong();
+    }
+
+    /** Those of now. */
+    @SuppressWarnings("ReferenceEquality") // The very ones; to compare them all would cost more.
+    ClientQuotaLimits clientQuotaLimits() {
+        PMap<QuotaEntity, PMap<String, Double>> quotas =
+                metadata.current().access().quotas();
+        CachedLimits last = cached;
+        if (last == null || last.from != quotas) {
+            last = new CachedLimits(quotas, new ClientQuotaLimits(quotas));
+            cached = last;
+        }
+        return last.clientQuotaLimits;
+    }
+
+    /** Whether {@code clientId} is that of a registered broker. */
+    boolean isBroker(String clientId) {
+        return brokerIds.contains(metadata.current(), clientId);
+    }
+
+    /** What may be taken at once by who took nothing lately. */
+    long maxBurst(ClientQuotaLimits.QuotaLimit quotaLimit) {
+        return quotaTrackers.burstSize(quotaLimit);
+    }
+
+    /** Takes {@code amount}, and returns how long to wait for the next, in nanoseconds. */
+    long record(QuotaType quota, ClientQuotaLimits.QuotaLimit quotaLimit, double amount) {
+        return quotaTrackers.record(quota, quotaLimit, amount, nanoTime());
+    }
+}

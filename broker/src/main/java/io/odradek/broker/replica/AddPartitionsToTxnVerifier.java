@@ -1,0 +1,80 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.net.InterBrokerRequestSender;
+import io.odradek.broker.replica.partition.ShardBrokerView;
+import io.odradek.broker.replica.partition.TransactionVerifier;
+import io.odradek.broker.replica.partition.TransactionalClient;
+import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.controller.image.config.TransactionKeys;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.AddPartitionsToTxnRequest;
+import io.odradek.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
+import io.odradek.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction;
+import io.odradek.wire.message.AddPartitionsToTxnResponse;
+import io.odradek.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnResult;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Asks transaction coordinators as Apache Kafka's brokers do: by AddPartitionsToTxn. Confined to its shard. */
+final class AddPartitionsToTxnVerifier implements TransactionVerifier {
+    private static final short VERSION = 5;
+
+    private final ShardBrokerView brokers;
+    private final InterBrokerRequestSender calls;
+    private final TopicConfigs configs;
+
+    AddPartitionsToTxnVerifier(ShardBrokerView brokers, InterBrokerRequestSender calls, TopicConfigs configs) {
+        this.configs = configs;
+        this.brokers = brokers;
+        this.calls = calls;
+    }
+
+    @Override
+    public void verify(
+            TransactionalClient client,
+            TransactionalWriter writer,
+            String topic,
+            int partition,
+            Consumer<VerificationResult> callback) {
+        if (!client.addsPartition() && !configs.ofThisBroker(brokers.image(), TransactionKeys.VERIFICATION)) {
+            callback.accept(new VerificationResult(ErrorCode.NONE, -1));
+            return;
+        }
+        int coordinator = CoordinatorTopics.partitionFor(
+                        brokers.image(), CoordinatorTopics.TRANSACTIONS, client.transactionalId())
+                .map(PartitionImage::leader)
+                .orElse(-1);
+        if (coordinator < 0) {
+            callback.accept(new VerificationResult(ErrorCode.COORDINATOR_NOT_AVAILABLE, -1));
+            return;
+        }
+        var transaction = new AddPartitionsToTxnTransaction(
+                client.transactionalId(),
+                writer.producerId(),
+                writer.producerEpoch(),
+                !client.addsPartition(),
+                List.of(new AddPartitionsToTxnTopic(topic, List.of(partition))));
+        AddPartitionsToTxnRequest request = AddPartitionsToTxnRequest.builder()
+                .transactions(List.of(transaction))
+                .build();
+        calls.call(coordinator, request, VERSION, response -> callback.accept(verificationResult(response)));
+    }
+
+    private static VerificationResult verificationResult(@Nullable Response response) {
+        if (!(response instanceof AddPartitionsToTxnResponse answer)) {
+            return new VerificationResult(ErrorCode.COORDINATOR_NOT_AVAILABLE, -1);
+        }
+        if (answer.errorCode() != ErrorCode.NONE.code()) {
+            return new VerificationResult(ErrorCode.forCode(answer.errorCode()), -1);
+        }
+        AddPartitionsToTxnResult result = answer.resultsByTransaction().getFirst();
+        short error =
+                result.topicResults().getFirst().resultsByPartition().getFirst().partitionErrorCode();
+        return new VerificationResult(ErrorCode.forCode(error), result.startedMs());
+    }
+}

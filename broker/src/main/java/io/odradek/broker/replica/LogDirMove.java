@@ -1,0 +1,230 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.store.FutureLog;
+import io.odradek.broker.replica.store.FutureLogManager;
+import io.odradek.broker.replica.store.LogDirectory;
+import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ReadOutcome;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies a replica to another directory of this broker (KIP-113): what is committed, a piece at a
+ * time on I/O threads, while the log goes on. Once the copy has all of it the shard stops the
+ * replica for a moment, in which the rest is copied and the two change places. Confined to its
+ * shard; one step at a time.
+ */
+final class LogDirMove {
+    private static final Logger LOG = LoggerFactory.getLogger(LogDirMove.class);
+    private static final int CHUNK_BYTES = 1 << 20;
+    private static final long RETRY_NANOS = 50_000_000;
+
+    private final ShardContext context;
+    private final Owner owner;
+    private final FutureLogManager futures;
+    private final ShardThrottle throttle;
+    private final HostedPartition partition;
+    private final LogDirectory destination;
+    private @Nullable FutureLog future;
+    private long copiedOffset;
+    private long bytes;
+    private boolean cancelled;
+    private boolean finished;
+    private final NonBlockingReader reader = new NonBlockingReader();
+
+    /** Who knows the replicas of the shard. */
+    interface Owner {
+        /** Whether a replica can be stopped for the last piece of its log. */
+        boolean canSuspend(HostedPartition partition);
+
+        /** A copy has all that is committed: it takes the log's place. */
+        void swapWhenSafe(LogDirMove move);
+
+        /** It has arrived, or will not. */
+        void onEnded(LogDirMove move);
+    }
+
+    /** What became of a step on an I/O thread. */
+    private record StepResult(
+            @Nullable FutureLog future,
+            long copiedOffset,
+            long bytes,
+            @Nullable Exception failure) {}
+
+    LogDirMove(
+            ShardContext context,
+            Owner owner,
+            FutureLogManager futures,
+            ShardThrottle throttle,
+            HostedPartition partition,
+            LogDirectory destination) {
+        this.context = context;
+        this.owner = owner;
+        this.futures = futures;
+        this.throttle = throttle;
+        this.partition = partition;
+        this.destination = destination;
+    }
+
+    LogDirectory destination() {
+        return destination;
+    }
+
+    HostedPartition partition() {
+        return partition;
+    }
+
+    FutureLog future() {
+        FutureLog copy = future;
+        if (copy == null) {
+            throw new IllegalStateException("there is no copy yet");
+        }
+        return copy;
+    }
+
+    FutureReplica describe() {
+        return new FutureReplica(
+                partition.topic(),
+                partition.key().partition(),
+                destination.id(),
+                bytes,
+                Math.max(0, partition.log().logEndOffset() - copiedOffset));
+    }
+
+    void start() {
+        if (partition.isClosed()) {
+            abort();
+            return;
+        }
+        long start = partition.log().logStartOffset();
+        UUID id = new UUID(context.wallClockMs(), context.now());
+        runOnIoThread(() -> {
+            FutureLog copy = futures.open(destination, partition.key(), partition.topic(), id, start);
+            return new StepResult(copy, start, 0, null);
+        });
+    }
+
+    /** Stops soon, and nothing is left of the copy. */
+    void cancel() {
+        cancelled = true;
+    }
+
+    /** Work for an I/O thread. */
+    @FunctionalInterface
+    private interface IoStep {
+        StepResult run() throws IOException;
+    }
+
+    private void runOnIoThread(IoStep ioStep) {
+        context.disk()
+                .run(
+                        () -> {
+                            try {
+                                return ioStep.run();
+                            } catch (IOException | RuntimeException e) {
+                                return new StepResult(null, 0, 0, e);
+                            }
+                        },
+                        this::onStepDone);
+    }
+
+    private void onStepDone(StepResult result) {
+        if (result.failure != null) {
+            LOG.warn(
+                    "Partition {}-{} is not moved to {}: {}",
+                    partition.topic(),
+                    partition.key().partition(),
+                    destination,
+                    result.failure.toString());
+            cancelled = true;
+        } else {
+            future = result.future;
+            copiedOffset = result.copiedOffset;
+            bytes = result.bytes;
+        }
+        step();
+    }
+
+    private void retryLater() {
+        Shard.Timer _ = context.loop().schedule(this::step, RETRY_NANOS);
+    }
+
+    private void step() {
+        if (finished) {
+            return;
+        }
+        if (cancelled || partition.isClosed()) {
+            abort();
+            return;
+        }
+        PartitionLog source = partition.log();
+        long committed = partition.replica().highWatermark();
+        FutureLog copy = future();
+        if (source.logStartOffset() > copiedOffset) {
+            long start = source.logStartOffset();
+            runOnIoThread(() -> {
+                copy.log().truncateFullyAndStartAt(start);
+                return new StepResult(copy, start, 0, null);
+            });
+        } else if (copiedOffset >= committed) {
+            swapWhenSafe();
+        } else if (throttle.available() <= 0) {
+            throttle.await(this, this::step);
+        } else {
+            copy(source, copy, committed);
+        }
+    }
+
+    private void copy(PartitionLog source, FutureLog copy, long committed) {
+        try {
+            ReadOutcome read =
+                    reader.tryRead(() -> source.read(copiedOffset, (int) Math.min(CHUNK_BYTES, throttle.available()), committed, true));
+            if (read instanceof LogSlice slice) {
+                throttle.consume(slice.sizeInBytes());
+                long now = context.wallClockMs();
+                runOnIoThread(() -> {
+                    futures.append(copy, slice, now);
+                    return new StepResult(
+                            copy, copy.log().logEndOffset(), copy.log().sizeInBytes(), null);
+                });
+            } else {
+                retryLater();
+            }
+        } catch (PageCacheMissException miss) {
+            context.disk().prefetch(miss, this::step);
+        } catch (LogException e) {
+            context.disk().logFailed(partition.access(), e);
+            abort();
+        }
+    }
+
+    /** Whoever leads waits for its own proposals first: who follows it here would not know them. */
+    private void swapWhenSafe() {
+        if (!owner.canSuspend(partition)) {
+            retryLater();
+            return;
+        }
+        finished = true;
+        owner.swapWhenSafe(this);
+    }
+
+    private void abort() {
+        finished = true;
+        @Nullable FutureLog copy = future;
+        if (copy != null) {
+            context.disk().run(() -> futures.discard(copy, partition.topic(), partition.key()));
+        }
+        owner.onEnded(this);
+    }
+}

@@ -1,0 +1,113 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.store.FutureLogManager;
+import io.odradek.broker.replica.store.LogCheckpoint;
+import io.odradek.broker.replica.store.LogDirectory;
+import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.wire.api.ErrorCode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The replicas of a shard that move to other directories, one after another. Confined to it. */
+final class LogDirMoveQueue implements LogDirMove.Owner {
+    private final ShardContext context;
+    private final AssignedPartitions partitions;
+    private final FutureLogManager futures;
+    private final ShardThrottle throttle;
+    private final Map<PartitionKey, LogDirMove> moves = new HashMap<>();
+    private final ArrayDeque<LogDirMove> waiting = new ArrayDeque<>();
+    private boolean busy;
+
+    LogDirMoveQueue(ShardContext context, AssignedPartitions partitions, FutureLogManager futures, ShardThrottle throttle) {
+        this.throttle = throttle;
+        this.context = context;
+        this.partitions = partitions;
+        this.futures = futures;
+    }
+
+    /** Moves a replica to another directory, or has it stay in its own. */
+    ErrorCode move(PartitionKey key, LogDirectory destination) {
+        @Nullable AssignedPartition assigned = partitions.get(key);
+        if (assigned == null || assigned.hosted == null) {
+            return assigned != null && assigned.failed
+                    ? ErrorCode.KAFKA_STORAGE_ERROR
+                    : ErrorCode.REPLICA_NOT_AVAILABLE;
+        }
+        if (destination.holds(assigned.hosted.log())) {
+            cancel(key);
+        } else {
+            begin(assigned.hosted, destination);
+        }
+        return ErrorCode.NONE;
+    }
+
+    /** Moves a replica, instead of wherever it is going. */
+    private void begin(HostedPartition partition, LogDirectory destination) {
+        @Nullable LogDirMove before = moves.get(partition.key());
+        if (before != null && before.destination() == destination) {
+            return;
+        }
+        cancel(partition.key());
+        LogDirMove move = new LogDirMove(context, this, futures, throttle, partition, destination);
+        moves.put(partition.key(), move);
+        waiting.add(move);
+        next();
+    }
+
+    /** It stays where it is. */
+    private void cancel(PartitionKey key) {
+        @Nullable LogDirMove move = moves.remove(key);
+        if (move != null && !waiting.remove(move)) {
+            move.cancel();
+        }
+    }
+
+    @Override
+    public boolean canSuspend(HostedPartition partition) {
+        return partitions.canSuspend(partition);
+    }
+
+    @Override
+    public void swapWhenSafe(LogDirMove move) {
+        HostedPartition hosted = move.partition();
+        LogCheckpoint state = hosted.checkpointState().flushedTo(hosted.log().logEndOffset());
+        Runnable reopen = partitions.suspend(hosted);
+        Runnable changed = () -> {
+            onEnded(move);
+            reopen.run();
+        };
+        hosted.close(() -> context.disk()
+                .run(() -> futures.replaceCurrent(
+                        move.future(), hosted.log(), state, () -> context.loop().execute(changed))));
+    }
+
+    @Override
+    public void onEnded(LogDirMove move) {
+        moves.remove(move.partition().key(), move);
+        move.partition().pauseCompaction(false);
+        busy = false;
+        next();
+    }
+
+    private void next() {
+        @Nullable LogDirMove move = busy ? null : waiting.poll();
+        if (move != null) {
+            busy = true;
+            move.partition().pauseCompaction(true);
+            move.start();
+        }
+    }
+
+    List<FutureReplica> describe() {
+        List<FutureReplica> all = new ArrayList<>();
+        moves.values().forEach(move -> all.add(move.describe()));
+        return all;
+    }
+}

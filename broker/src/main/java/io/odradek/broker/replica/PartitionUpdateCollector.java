@@ -1,0 +1,98 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
+import io.odradek.controller.image.ImageDelta.TopicDelta;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one change of metadata means for the partitions of this broker. Used once, by one thread.
+ */
+final class PartitionUpdateCollector {
+    private final TopicSettings.Source topics;
+    private final int self;
+    private final ClusterImage image;
+    private final Map<PartitionKey, PartitionUpdate> updates = new HashMap<>();
+
+    /** By a topic's own configs, which thousands share: a failover waits while they are parsed. */
+    private final Map<Map<String, String>, TopicSettings> settingsCache = new HashMap<>();
+
+    private PartitionUpdateCollector(TopicSettings.Source topics, int self, ClusterImage image) {
+        this.topics = topics;
+        this.self = self;
+        this.image = image;
+    }
+
+    /**
+     * @param self this broker's id
+     * @param incremental whether what is new in {@code delta} is new to this broker
+     */
+    static Map<PartitionKey, PartitionUpdate> of(
+            TopicSettings.Source topics, int self, ClusterImage image, ImageDelta delta, boolean incremental) {
+        PartitionUpdateCollector all = new PartitionUpdateCollector(topics, self, image);
+        for (TopicDelta topic : delta.topics().values()) {
+            all.addChanged(incremental, topic);
+        }
+        if (changesBrokerConfigs(delta, self)) {
+            image.topics().values().forEach(all::addReconfigured);
+        } else {
+            for (ConfigResource resource : delta.configs()) {
+                image.topic(resource.name()).ifPresent(all::addReconfigured);
+            }
+        }
+        return all.updates;
+    }
+
+    /** Whether configs changed that are this broker's, or every broker's default. */
+    static boolean changesBrokerConfigs(ImageDelta delta, int self) {
+        return delta.configs().stream()
+                .anyMatch(resource -> resource.type() == ConfigResource.Type.BROKER
+                        && (resource.name().isEmpty() || resource.name().equals(Integer.toString(self))));
+    }
+
+    /** Whether brokers come, go or are elsewhere; not what their directories remember. */
+    static boolean changesBrokers(ImageDelta delta) {
+        return delta.brokers().stream().anyMatch(id -> {
+            @Nullable BrokerImage before = delta.before().brokers().get(id);
+            @Nullable BrokerImage after = delta.after().brokers().get(id);
+            return before == null || after == null || !before.equalsIgnoringServedOffsets(after);
+        });
+    }
+
+    private void addChanged(boolean incremental, TopicDelta topic) {
+        @Nullable TopicSettings settings = null;
+        for (PartitionDelta partition : topic.partitions()) {
+            PartitionKey key = new PartitionKey(topic.id(), partition.index());
+            @Nullable PartitionImage after = partition.after();
+            boolean wasReplica = partition.before() != null && partition.before().isReplica(self);
+            if (after == null) {
+                updates.put(key, new PartitionUpdate(key, topic.name(), null, null, false, null));
+            } else if (wasReplica || after.isReplica(self)) {
+                settings = settings == null ? settings(topic.name()) : settings;
+                updates.put(key, new PartitionUpdate(key, topic.name(), after, settings, incremental && !wasReplica, null));
+            }
+        }
+    }
+
+    private void addReconfigured(TopicImage topic) {
+        for (PartitionImage partition : topic.partitions()) {
+            if (partition.isReplica(self)) {
+                PartitionKey key = new PartitionKey(topic.id(), partition.partition());
+                updates.putIfAbsent(
+                        key, new PartitionUpdate(key, topic.name(), partition, settings(topic.name()), false, null));
+            }
+        }
+    }
+
+    private TopicSettings settings(String topic) {
+        return settingsCache.computeIfAbsent(image.configsOf(ConfigResource.topic(topic)), _ -> topics.of(image, topic));
+    }
+}

@@ -1,0 +1,249 @@
+package io.odradek.broker.replica;
+
+import static io.odradek.controller.image.PartitionImage.NO_LEADER;
+
+import io.odradek.broker.metadata.ReplicaReportQueue;
+import io.odradek.broker.replica.partition.CorruptionListener;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.IntegrityStats;
+import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.controller.image.ReplicaReport;
+import io.odradek.log.partition.LogCondition;
+import io.odradek.log.partition.LogIntegrity;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.shard.Shard;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides what a shard's damaged or unverified replicas may do, and reports them to the controller. Confined to the shard. */
+final class ReplicaIntegrityMonitor implements CorruptionListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaIntegrityMonitor.class);
+    private static final int EPOCHS_REPORTED = 8;
+
+    private final ShardContext context;
+    private final Shard control;
+    private final ReplicaReportQueue reports;
+    private final IntegrityStats stats;
+    private final Function<PartitionKey, @Nullable AssignedPartition> partitionLookup;
+
+    ReplicaIntegrityMonitor(
+            ShardContext context,
+            Shard control,
+            ReplicaReportQueue reports,
+            IntegrityStats stats,
+            Function<PartitionKey, @Nullable AssignedPartition> partitionLookup) {
+        this.context = context;
+        this.control = control;
+        this.reports = reports;
+        this.stats = stats;
+        this.partitionLookup = partitionLookup;
+    }
+
+    /** Returns the high watermark to begin with. */
+    long onOpened(PartitionKey key, AssignedPartition assigned, PartitionLog log, long watermark) {
+        LogIntegrity integrity = log.integrity();
+        assigned.integrityState.unreadable = false;
+        assigned.integrityState.corruptedInUse = false;
+        assigned.integrityState.checkpointedWatermark = watermark;
+        if (log.latestEpoch() > assigned.image.leaderEpoch()) {
+            integrity.corrupt("its last batch has leader epoch %d, which has not begun".formatted(log.latestEpoch()));
+            assigned.integrityState.unreadable = true;
+        }
+        // The empty log that a rebuild begins with is no new finding.
+        if (integrity.condition().isAtLeast(LogCondition.SUSPECT) && !assigned.integrityState.rebuilt) {
+            stats.detected().increment();
+            LOG.warn(
+                    "Replica {}-{} may lack acknowledged records, and is compared with the others: {}",
+                    assigned.topic,
+                    key.partition(),
+                    String.join("; ", integrity.findings()));
+        }
+        // A log that ends below the checkpoint may be an older copy, with a tail that was truncated since.
+        return watermark > log.logEndOffset() ? 0 : Math.min(watermark, integrity.epochsConfirmedTo());
+    }
+
+    void onOpenFailed(AssignedPartition assigned, long watermark) {
+        assigned.integrityState.checkpointedWatermark = watermark;
+        assigned.integrityState.unreadable = true;
+        stats.detected().increment();
+    }
+
+    /** Takes note of the replica's new image; returns whether it may fetch from its leader. */
+    boolean onAssignment(AssignedPartition assigned, HostedPartition hosted) {
+        AssignedPartition.IntegrityState state = assigned.integrityState;
+        if (assigned.image.leader() == NO_LEADER) {
+            state.corruptedInUse = false;
+        }
+        if (isInIsr(assigned) && !state.corruptedInUse && !state.unreadable) {
+            confirm(assigned, hosted);
+        }
+        boolean active = isInIsr(assigned) || !condition(assigned).isAtLeast(LogCondition.CORRUPT);
+        if (active) {
+            state.activeEpoch = assigned.image.leaderEpoch();
+        }
+        return active;
+    }
+
+    private void confirm(AssignedPartition assigned, HostedPartition hosted) {
+        LogIntegrity integrity = hosted.log().integrity();
+        assigned.integrityState.checkpointedWatermark = 0;
+        if (integrity.condition().isAtLeast(LogCondition.SUSPECT)
+                && assigned.image.leader() == context.rules().brokerId()) {
+            LOG.error(
+                    "Leading {} with a damaged log, because no other replica has more: {}",
+                    hosted.access().name(),
+                    String.join("; ", integrity.findings()));
+        }
+        if (integrity.condition() != LogCondition.COMPLETE) {
+            hosted.confirm();
+        }
+    }
+
+    /** Whether to replace the log by a copy of the leader's now: nothing counts on it, and nothing can begin to. */
+    boolean mayRebuild(AssignedPartition assigned) {
+        boolean corrupt =
+                assigned.hosted == null ? assigned.corrupt : condition(assigned).isAtLeast(LogCondition.CORRUPT);
+        return corrupt
+                && assigned.image.leader() != NO_LEADER
+                && !isInIsr(assigned)
+                && assigned.integrityState.activeEpoch < assigned.image.leaderEpoch();
+    }
+
+    void onRebuild(PartitionKey key, AssignedPartition assigned) {
+        stats.rebuilt().increment();
+        assigned.integrityState.rebuilt = true;
+        assigned.integrityState.unreadable = false;
+        LOG.warn(
+                "Copying {}-{} again from broker {}: this replica is corrupt",
+                assigned.topic,
+                key.partition(),
+                assigned.image.leader());
+    }
+
+    /** Brings the replica's report up to date. */
+    void report(PartitionKey key, AssignedPartition assigned) {
+        AssignedPartition.IntegrityState state = assigned.integrityState;
+        if (assigned.removal != null || (assigned.hosted == null && !state.unreadable)) {
+            publish(key, state, null, false);
+            return;
+        }
+        int epoch = assigned.image.leaderEpoch();
+        LogCondition condition = condition(assigned);
+        boolean refuses = state.refusedEpoch == epoch;
+        boolean mustLeave =
+                condition.isAtLeast(LogCondition.CORRUPT) && (isInIsr(assigned) || state.activeEpoch == epoch);
+        boolean mustReport = assigned.image.leader() == NO_LEADER || mustLeave || refuses;
+        publish(
+                key,
+                state,
+                mustReport ? describe(key, assigned, refuses) : null,
+                refuses || condition.isAtLeast(LogCondition.SUSPECT));
+    }
+
+    private void publish(
+            PartitionKey key, AssignedPartition.IntegrityState state, @Nullable ReplicaReport report, boolean damaged) {
+        if (damaged != state.countedAsDamaged) {
+            state.countedAsDamaged = damaged;
+            stats.damaged().add(damaged ? 1 : -1);
+        }
+        if (!Objects.equals(report, state.reported)) {
+            state.reported = report;
+            control.execute(
+                    report == null ? () -> reports.remove(key.topicId(), key.partition()) : () -> reports.put(report));
+        }
+    }
+
+    private static ReplicaReport describe(PartitionKey key, AssignedPartition assigned, boolean refuses) {
+        int epoch = assigned.image.leaderEpoch();
+        long committed = assigned.integrityState.checkpointedWatermark;
+        @Nullable HostedPartition hosted = assigned.hosted;
+        if (hosted == null) {
+            return new ReplicaReport(
+                    key.topicId(), key.partition(), epoch, LogCondition.UNREADABLE, 0, committed, 0, Map.of(), false);
+        }
+        LogIntegrity integrity = hosted.log().integrity();
+        return new ReplicaReport(
+                key.topicId(),
+                key.partition(),
+                epoch,
+                condition(assigned),
+                integrity.plausibleEndOffset(),
+                Math.max(committed, hosted.replica().highWatermark()),
+                integrity.missingOffsets(),
+                epochEnds(hosted.log()),
+                refuses);
+    }
+
+    private static Map<Integer, Long> epochEnds(PartitionLog log) {
+        Map<Integer, Long> ends = new TreeMap<>();
+        long end = log.logEndOffset();
+        for (int i = 0; i < EPOCHS_REPORTED && end > log.logStartOffset() && log.epochAt(end - 1) >= 0; i++) {
+            int epoch = log.epochAt(end - 1);
+            ends.put(epoch, end);
+            end = log.endOffsetForEpoch(epoch - 1).endOffset();
+        }
+        return ends;
+    }
+
+    private static LogCondition condition(AssignedPartition assigned) {
+        return assigned.hosted == null || assigned.integrityState.unreadable
+                ? LogCondition.UNREADABLE
+                : assigned.hosted.log().integrity().condition();
+    }
+
+    private boolean isInIsr(AssignedPartition assigned) {
+        return assigned.image.isr().contains(context.rules().brokerId());
+    }
+
+    @Override
+    public void unreadable(PartitionAccess partition) {
+        update(partition, state -> {
+            stats.detected().increment();
+            state.unreadable = true;
+        });
+    }
+
+    @Override
+    public void beyondRepair(PartitionAccess partition, String finding) {
+        update(partition, state -> {
+            state.corruptedInUse = true;
+            partition.log().integrity().corrupt(finding);
+        });
+    }
+
+    @Override
+    public void leaderLacksCommitted(PartitionAccess partition, long offset) {
+        PartitionReplica replica = partition.replica();
+        update(partition, state -> {
+            if (state.refusedEpoch != replica.leaderEpoch()) {
+                state.refusedEpoch = replica.leaderEpoch();
+                LOG.error(
+                        "Refusing to truncate {}: leader {} lacks the committed offsets {} to {}, and there was no unclean election",
+                        partition.name(),
+                        replica.leader(),
+                        offset,
+                        replica.highWatermark() - 1);
+            }
+        });
+    }
+
+    /** Ignores a log that has been replaced meanwhile. */
+    private void update(PartitionAccess partition, Consumer<AssignedPartition.IntegrityState> change) {
+        @Nullable AssignedPartition assigned = partitionLookup.apply(partition.key());
+        if (assigned != null
+                && assigned.hosted != null
+                && assigned.hosted.access().equals(partition)) {
+            change.accept(assigned.integrityState);
+            report(partition.key(), assigned);
+        }
+    }
+}

@@ -1,0 +1,470 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.config.ConfiguredLogDirs;
+import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.metadata.ControlTransport;
+import io.odradek.broker.metadata.MetadataListener;
+import io.odradek.broker.metadata.ReplicaReportQueue;
+import io.odradek.broker.replica.partition.CleanerSettings;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.IntegrityStats;
+import io.odradek.broker.replica.partition.AlterPartitionManager;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.store.LogDirStatus;
+import io.odradek.broker.replica.store.LogDirFailureHandler;
+import io.odradek.broker.replica.store.LogDirAssignmentReporter;
+import io.odradek.broker.replica.store.LogDirScanner;
+import io.odradek.broker.replica.store.LogDirAssignments;
+import io.odradek.broker.replica.store.LogCheckpoint;
+import io.odradek.broker.replica.store.ParallelLogCloser;
+import io.odradek.broker.replica.store.LogDirectories;
+import io.odradek.broker.replica.store.LogDirectory;
+import io.odradek.broker.replica.store.LogStore;
+import io.odradek.broker.replica.store.ServedOffsetWriter;
+import io.odradek.broker.replica.store.ReservedSpaceDisk;
+import io.odradek.broker.replica.throttle.ReplicationQuotas;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.config.LogKeys;
+import io.odradek.controller.image.config.ReplicationKeys;
+import io.odradek.controller.image.config.ResourceKey;
+import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.log.batch.BatchRules;
+import io.odradek.log.io.Disk;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replicas of this broker: follows metadata, and knows each shard's part. Its methods are for
+ * any thread unless they say otherwise; its own state is confined to the control shard.
+ */
+public final class ReplicaManager implements MetadataListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
+
+    /** The part of the heap that converted records waiting for sockets may take. */
+    private static final int CONVERSION_HEAP_DIVISOR = 8;
+
+    private static final long QUARANTINE_CHECK_NANOS = 30_000_000_000L;
+
+    private final ReplicaSettings settings;
+    private final TopicSettings.Source topics;
+    private final PartitionShards shards;
+    private final Shard control;
+    private final Executor io;
+    private final LogDirStatus directories;
+    private final ServedOffsetWriter servedOffsets;
+    private final LogStore store;
+    private final ConversionExecutor conversions;
+    private final ReplicationQuotas throttles;
+    private final AlterPartitionManager isr;
+    private final List<ShardReplicas> replicas = new ArrayList<>();
+    private final LogDirAssignmentReporter reports;
+    private final ReplicaReportQueue replicaReports = new ReplicaReportQueue();
+    private final IntegrityStats integrityStats = new IntegrityStats();
+    private final LogCleaner cleaner;
+    private Shard.Timer nextCleaning = () -> {};
+    private boolean registered;
+    private boolean closed;
+    private volatile long brokerEpoch = -1;
+
+    private ReplicaManager(
+            ReplicaContext context,
+            ConfiguredLogDirs dirs,
+            List<LogDirectory> found,
+            ReplicaSettings settings,
+            TopicSettings.Source topics) {
+        this.settings = settings;
+        this.topics = topics;
+        this.shards = context.shards();
+        this.control = context.control();
+        this.io = context.io();
+        Disk disk = new ReservedSpaceDisk(context.disk());
+        ControlTransport transport = context.transport();
+        this.reports = new LogDirAssignmentReporter(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
+        LogDirFailureHandler failures = new LogDirFailureHandler(
+                found,
+                directory -> dirs.metadataDir().filter(directory.path()::equals).isPresent(),
+                control,
+                (failed, callback) -> LogDirectories.writeFailureMarkers(disk, io, failed, () -> control.execute(callback)),
+                context.fatal());
+        LogDirectories usable = new LogDirectories(found, failures);
+        this.servedOffsets =
+                new ServedOffsetWriter(disk, usable, control, io, settings.rules().durability());
+        this.directories =
+                new LogDirStatus(dirs, usable, servedOffsets, settings.rules().durability(), control);
+        this.store = new LogStore(disk, usable, new LogDirAssignments(found, directories.startedWithOfflineDirs()), reports, control, io);
+        this.isr = new AlterPartitionManager(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
+        this.conversions = new ConversionExecutor(io, Runtime.getRuntime().maxMemory() / CONVERSION_HEAP_DIVISOR);
+        this.throttles = new ReplicationQuotas(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
+        ReplicaSettings perShard = settings.perShard(shards.count());
+        for (Shard shard : shards.shards()) {
+            replicas.add(new ShardReplicas(
+                    shard,
+                    context,
+                    perShard,
+                    topics.configs(),
+                    store,
+                    isr,
+                    conversions,
+                    throttles,
+                    replicaReports,
+                    integrityStats));
+        }
+        this.cleaner = new LogCleaner(
+                CleanerSettings.of(topics.configs(), ClusterImage.EMPTY).fit(settings.heapBytes()),
+                shards,
+                replicas.stream().map(ShardReplicas::compaction).toList(),
+                control,
+                () -> closed);
+        failures.addListener(directory -> {
+            directories.notifyFailure();
+            onEachShard(shardReplicas -> shardReplicas.directoryFailed(directory));
+        });
+    }
+
+    /**
+     * Looks through the log directories; partitions are opened when metadata names them. Blocks.
+     *
+     * @param dirs one that cannot be read is offline, while there are others
+     */
+    public static ReplicaManager start(
+            ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs) throws IOException {
+        List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs);
+        var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
+        service.store.finishDeletions();
+        service.store.recovered().recoverAll();
+        service.store.journals().activate(settings.journal());
+        service.schedulePeriodic(settings.watermarkCheckpointNanos(), () -> service.checkpoint(false));
+        service.schedulePeriodic(
+                TimeUnit.MILLISECONDS.toNanos(configs.ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_CHECKPOINT_MS)),
+                () -> service.checkpoint(true));
+        service.schedulePeriodic(
+                settings.firstRetentionCheckNanos(),
+                settings.retentionCheckNanos(),
+                () -> service.onEachShard(ShardReplicas::enforceRetention));
+        service.schedulePeriodic(
+                TimeUnit.MILLISECONDS.toNanos(
+                        configs.ofThisBroker(ClusterImage.EMPTY, ReplicationKeys.PRODUCER_EXPIRATION_CHECK_MS)),
+                () -> service.onEachShard(ShardReplicas::expireProducers));
+        service.schedulePeriodic(QUARANTINE_CHECK_NANOS, () -> service.store.purgeQuarantine(settings.quarantineRetentionMs()));
+        context.control().execute(service::scheduleCleaning);
+        return service;
+    }
+
+    /**
+     * Moves a replica to another directory of this broker, or has it stay, or remembers where it is
+     * to be when it comes (KIP-113).
+     *
+     * @param callback told on any thread
+     */
+    public void moveReplica(
+            String topic, int partition, Optional<UUID> topicId, String path, Consumer<ErrorCode> callback) {
+        Path directory = Path.of(path);
+        if (!directory.isAbsolute()) {
+            callback.accept(ErrorCode.LOG_DIR_NOT_FOUND);
+            return;
+        }
+        control.execute(() -> {
+            @Nullable LogDirectory destination = directories.online(directory);
+            if (destination == null) {
+                callback.accept(
+                        directories.isConfigured(directory)
+                                ? ErrorCode.KAFKA_STORAGE_ERROR
+                                : ErrorCode.LOG_DIR_NOT_FOUND);
+                return;
+            }
+            if (topicId.isEmpty()) {
+                store.preferDirectory(topic, partition, destination);
+                callback.accept(ErrorCode.REPLICA_NOT_AVAILABLE);
+                return;
+            }
+            PartitionKey key = new PartitionKey(topicId.get(), partition);
+            int owner = shards.indexOf(key.topicId(), partition);
+            shards.shard(owner).execute(() -> {
+                ErrorCode error = replicas.get(owner).moveTo(key, destination);
+                if (error == ErrorCode.REPLICA_NOT_AVAILABLE) {
+                    control.execute(() -> store.preferDirectory(topic, partition, destination));
+                }
+                callback.accept(error);
+            });
+        });
+    }
+
+    /**
+     * @param hasLease whether the controllers surely count on this broker at a time, as {@link
+     *     Shard#nanoTime} tells it; thread-safe
+     */
+    public void setLeaseCheck(LongPredicate hasLease) {
+        onEachShard(shardReplicas -> shardReplicas.setLeaseCheck(hasLease));
+    }
+
+    /** Keeps these brokers out of every ISR that is large enough without them. */
+    public void setDemoted(Set<Integer> brokers) {
+        onEachShard(shardReplicas -> shardReplicas.setDemoted(brokers));
+    }
+
+    /** Has each shard do something with its part. */
+    private void onEachShard(Consumer<ShardReplicas> work) {
+        for (int i = 0; i < shards.count(); i++) {
+            ShardReplicas shardReplicas = replicas.get(i);
+            shards.shard(i).execute(() -> work.accept(shardReplicas));
+        }
+    }
+
+    /** Where records are converted and repacked. Thread-safe. */
+    public ConversionExecutor conversions() {
+        return conversions;
+    }
+
+    /** To be used on the control shard. */
+    public ReplicaReportQueue replicaReports() {
+        return replicaReports;
+    }
+
+    public IntegrityStats integrityStats() {
+        return integrityStats;
+    }
+
+    public LogDirStatus directories() {
+        return directories;
+    }
+
+    public PartitionShards shards() {
+        return shards;
+    }
+
+    /** Of this broker. */
+    public int brokerId() {
+        return settings.rules().brokerId();
+    }
+
+    /** The replicas of a shard; to be used on it only. */
+    public ShardReplicas replicas(int index) {
+        return replicas.get(index);
+    }
+
+    /** What a topic demands of produced batches. Thread-safe; looks up each config. */
+    public BatchRules batchRules(ClusterImage image, String topic) {
+        return topics.of(image, topic).log().rules();
+    }
+
+    /** What a config means for a topic. Thread-safe. */
+    public <T> T topicConfig(ClusterImage image, String topic, ResourceKey<T> key) {
+        return topics.configs().effective(image, topic, key);
+    }
+
+    /** Bytes per second of throttled replication that were let out of here lately. Thread-safe. */
+    public double leaderThrottledRate() {
+        return throttles.leader().bytesPerSecond();
+    }
+
+    /** Bytes per second of throttled replication that were fetched lately. Thread-safe. */
+    public double followerThrottledRate() {
+        return throttles.follower().bytesPerSecond();
+    }
+
+    // ------------------------------------------------------------------ metadata
+
+    /**
+     * Acts upon metadata from when it shows this process: what comes before is history, in which
+     * partitions come and go that no longer matter.
+     */
+    @Override
+    public void onMetadata(ClusterImage newImage, ImageDelta delta) {
+        if (closed) {
+            return;
+        }
+        @Nullable BrokerImage self = newImage.brokers().get(settings.rules().brokerId());
+        boolean isThisIncarnation = self != null && self.incarnationId().equals(settings.incarnationId());
+        if (self != null && isThisIncarnation) {
+            brokerEpoch = self.epoch();
+        }
+        if (!registered) {
+            if (isThisIncarnation) {
+                registered = true;
+                configure(newImage);
+                store.renameStrays(newImage, settings.rules().brokerId());
+                applyDelta(newImage, ImageDelta.between(ClusterImage.EMPTY, newImage), false);
+            }
+            return;
+        }
+        applyDelta(newImage, delta, true);
+    }
+
+    /** Adopts what an administrator may change at run time. */
+    private void configure(ClusterImage image) {
+        throttles.configure(topics.configs(), image);
+        long previousBackoff = cleaner.backoffNanos();
+        cleaner.configure(CleanerSettings.of(topics.configs(), image).fit(settings.heapBytes()));
+        if (cleaner.backoffNanos() != previousBackoff) {
+            scheduleCleaning();
+        }
+    }
+
+    /**
+     * @param incremental whether what is new in it is new to this broker
+     */
+    private void applyDelta(ClusterImage newImage, ImageDelta delta, boolean incremental) {
+        int self = settings.rules().brokerId();
+        if (PartitionUpdateCollector.changesBrokerConfigs(delta, self)) {
+            configure(newImage);
+        }
+        Map<PartitionKey, PartitionUpdate> updates = PartitionUpdateCollector.of(topics, self, newImage, delta, incremental);
+        List<List<PartitionUpdate>> parts = new ArrayList<>();
+        for (int i = 0; i < shards.count(); i++) {
+            parts.add(new ArrayList<>());
+        }
+        updates.forEach((key, update) -> {
+            List<PartitionUpdate> shardReplicas = parts.get(shards.indexOf(key.topicId(), key.partition()));
+            @Nullable PartitionImage image = update.image();
+            if (image == null || update.settings() == null || !image.isReplica(self)) {
+                shardReplicas.add(update.removal(store.beginRemoval(key, update.topic())));
+            } else {
+                reports.onAssignment(key, image.directory(self));
+                shardReplicas.add(update);
+            }
+        });
+        boolean brokers = PartitionUpdateCollector.changesBrokers(delta);
+        for (int i = 0; i < shards.count(); i++) {
+            ShardReplicas shardReplicas = replicas.get(i);
+            List<PartitionUpdate> shardUpdates = parts.get(i);
+            shards.shard(i).execute(() -> shardReplicas.apply(newImage, shardUpdates, brokers));
+        }
+    }
+
+    // ------------------------------------------------------------------ checkpoints
+
+    /** Looks for partitions to compact, again and again; a new pause counts from now on. */
+    private void scheduleCleaning() {
+        nextCleaning.cancel();
+        nextCleaning = control.schedule(
+                () -> {
+                    if (!closed) {
+                        cleaner.scan();
+                        scheduleCleaning();
+                    }
+                },
+                cleaner.backoffNanos());
+    }
+
+    /** Until this ends. */
+    private void schedulePeriodic(long nanos, Runnable work) {
+        schedulePeriodic(nanos, nanos, work);
+    }
+
+    private void schedulePeriodic(long firstNanos, long nanos, Runnable work) {
+        control.execute(() -> control.schedule(
+                () -> {
+                    if (closed) {
+                        return;
+                    }
+                    work.run();
+                    schedulePeriodic(nanos, work);
+                },
+                firstNanos));
+    }
+
+    private void checkpoint(boolean recovery) {
+        onEachShard(shardReplicas -> {
+            List<LogCheckpoint> taken = shardReplicas.takeCheckpoints(recovery);
+            if (!taken.isEmpty()) {
+                control.execute(() -> {
+                    servedOffsets.markOutdated();
+                    store.checkpoints().update(taken);
+                });
+            }
+        });
+    }
+
+    // ------------------------------------------------------------------ end
+
+    /** Asks every shard. */
+    public <T> CompletableFuture<List<T>> gather(Function<ShardReplicas, T> query) {
+        List<CompletableFuture<T>> results = new ArrayList<>();
+        for (int i = 0; i < shards.count(); i++) {
+            ShardReplicas shardReplicas = replicas.get(i);
+            results.add(CompletableFuture.supplyAsync(() -> query.apply(shardReplicas), shards.shard(i)::execute));
+        }
+        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
+    }
+
+    /**
+     * Ends: nothing is fetched or answered any more, and the logs are closed. A clean end flushes
+     * them and says so in their directories, so that the next start need not look through them.
+     */
+    public CompletableFuture<Void> close(boolean clean) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        control.execute(() -> {
+            if (closed) {
+                done.complete(null);
+                return;
+            }
+            closed = true;
+            isr.close();
+            reports.close();
+            closeShards(clean, done);
+        });
+        return done;
+    }
+
+    private void closeShards(boolean clean, CompletableFuture<Void> done) {
+        List<CompletableFuture<List<HostedPartition>>> parts = new ArrayList<>();
+        for (int i = 0; i < shards.count(); i++) {
+            ShardReplicas shardReplicas = replicas.get(i);
+            CompletableFuture<List<HostedPartition>> released = new CompletableFuture<>();
+            parts.add(released);
+            shards.shard(i).execute(() -> shardReplicas.close(released::complete));
+        }
+        List<PartitionLog> unclaimed = store.recovered().takeUnclaimed();
+        var _ = CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
+                .thenRun(() -> closeLogs(
+                        parts.stream().flatMap(shardReplicas -> shardReplicas.join().stream()).toList(),
+                        unclaimed,
+                        clean,
+                        () -> done.complete(null)));
+    }
+
+    private void closeLogs(List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
+        Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
+        var _ = ParallelLogCloser.closeAll(logs, clean, io).thenAccept(allClean -> {
+            store.journals().close(allClean);
+            if (allClean) {
+                LOG.info("Closed {} partitions.", hosted.size());
+                control.execute(() -> writeFinalCheckpoints(hosted, callback));
+            } else {
+                callback.run();
+            }
+        });
+    }
+
+    private void writeFinalCheckpoints(List<HostedPartition> hosted, Runnable callback) {
+        store.checkpoints().close(hosted.stream().map(HostedPartition::checkpointState).toList(), brokerEpoch, callback);
+    }
+
+    /** From any thread. */
+    public LogCleanerStats cleanerStats() {
+        return cleaner.stats();
+    }
+}

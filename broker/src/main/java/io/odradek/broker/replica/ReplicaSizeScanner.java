@@ -1,0 +1,116 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.shard.Shard;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures the logs of one shard between its other work: a few logs at a time. A segment that nobody has looked at since the
+ * start is brought by an I/O thread. Confined to the shard.
+ *
+ * @param <T> what is told of each
+ */
+public final class ReplicaSizeScanner<T> {
+    /** The size of a log that cannot be read. */
+    public static final long UNKNOWN = -1;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaSizeScanner.class);
+    private static final int LOGS_PER_STEP = 16;
+
+    private final Shard shard;
+    private final ShardReplicas shardReplicas;
+    private final BiFunction<PartitionAccess, Long, T> mapper;
+    private final ArrayDeque<PartitionKey> remaining = new ArrayDeque<>();
+    private final NonBlockingReader reader = new NonBlockingReader();
+    private final List<T> results = new ArrayList<>();
+    private final CompletableFuture<List<T>> done = new CompletableFuture<>();
+
+    private ReplicaSizeScanner(Shard shard, ShardReplicas shardReplicas, BiFunction<PartitionAccess, Long, T> mapper) {
+        this.shard = shard;
+        this.shardReplicas = shardReplicas;
+        this.mapper = mapper;
+    }
+
+    /**
+     * Of all shards. From any thread.
+     *
+     * @param mapper gets each wanted replica with its bytes, on its shard
+     */
+    public static <T> CompletableFuture<List<T>> of(
+            ReplicaManager replicas, Predicate<PartitionAccess> filter, BiFunction<PartitionAccess, Long, T> mapper) {
+        CompletableFuture<List<T>> all = CompletableFuture.completedFuture(List.of());
+        for (int i = 0; i < replicas.shards().count(); i++) {
+            var sizes = new ReplicaSizeScanner<>(replicas.shards().shard(i), replicas.replicas(i), mapper);
+            sizes.submit(() -> sizes.begin(filter));
+            all = all.thenCombine(
+                    sizes.done,
+                    (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+        }
+        return all;
+    }
+
+    private void submit(Runnable step) {
+        var _ = CompletableFuture.runAsync(step, shard::execute).whenComplete((_, failure) -> {
+            if (failure != null) {
+                done.completeExceptionally(failure);
+            }
+        });
+    }
+
+    private void begin(Predicate<PartitionAccess> filter) {
+        for (PartitionAccess replica : shardReplicas.all()) {
+            if (filter.test(replica)) {
+                remaining.add(replica.key());
+            }
+        }
+        measureNext();
+    }
+
+    private void measureNext() {
+        for (int i = 0; i < LOGS_PER_STEP; i++) {
+            @Nullable PartitionKey key = remaining.poll();
+            if (key == null) {
+                done.complete(results);
+                return;
+            }
+            @Nullable PartitionAccess replica = shardReplicas.access(key);
+            if (replica == null) {
+                continue;
+            }
+            try {
+                results.add(mapper.apply(replica, size(replica)));
+            } catch (PageCacheMissException miss) {
+                remaining.addFirst(key);
+                shardReplicas.prefetch(miss, () -> submit(this::measureNext));
+                return;
+            }
+        }
+        submit(this::measureNext);
+    }
+
+    private long size(PartitionAccess replica) throws PageCacheMissException {
+        try {
+            return reader.tryRead(replica.log()::sizeInBytes);
+        } catch (LogException e) {
+            LOG.debug(
+                    "The size of {}-{} cannot be told.",
+                    replica.topic(),
+                    replica.key().partition(),
+                    e);
+            return UNKNOWN;
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.odradek.broker.replica.follow;
+
+import io.odradek.wire.api.ErrorCode;
+import java.util.concurrent.TimeUnit;
+
+/** How long a follower waits after errors, for one partition in one leader epoch. Confined to its shard. */
+final class ReplicaFetchBackoff {
+
+    private long unknownEpochBackoffNanos = TimeUnit.MILLISECONDS.toNanos(1);
+
+    long nanosAfter(ErrorCode error, long backoffNanos) {
+        if (error != ErrorCode.UNKNOWN_LEADER_EPOCH) {
+            return backoffNanos;
+        }
+        // This broker has heard of the election before the leader, which is about to; producers wait for both.
+        unknownEpochBackoffNanos = Math.min(2 * unknownEpochBackoffNanos, backoffNanos);
+        return unknownEpochBackoffNanos;
+    }
+}

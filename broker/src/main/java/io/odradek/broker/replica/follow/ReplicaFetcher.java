@@ -1,0 +1,407 @@
+package io.odradek.broker.replica.follow;
+
+import io.odradek.broker.net.PeerTransport;
+import io.odradek.broker.replica.partition.CompactionProgress;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.ReplicaLogAdapter;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.rules.Durability;
+import io.odradek.broker.replica.rules.EpochEnd;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.FetchResponse.FetchableTopicResponse;
+import io.odradek.wire.message.FetchResponse.PartitionData;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches the partitions of one shard that one broker leads, over one connection and in one fetch
+ * session. Confined to the shard.
+ *
+ * <p>Records come as a stream: a partition is mentioned once with where its log ends, and from then
+ * on the leader sends what comes next in answer to whatever request is waiting there. Later
+ * mentions only tell progress. So several requests may be under way, and a flush that ends while
+ * one is parked is told with the next.
+ */
+final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, FollowerFetchThrottle.FetchStream {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
+    private static final int MAX_IN_FLIGHT = 4;
+
+    /** How many times the usual wait a request may be parked while there is nothing to tell. */
+    private static final int MAX_IDLE_WAIT_FACTOR = 16;
+
+    private final int leader;
+    private final ShardContext context;
+    private final ReplicaFetchSettings settings;
+    private final FollowerFetchThrottle quota;
+    private final ReplicaFetcherConnection link;
+    private final Map<PartitionKey, PartitionFetchState> partitions = new LinkedHashMap<>();
+    private final Set<PartitionKey> pendingUpdates = new LinkedHashSet<>();
+    private final Set<PartitionKey> forgotten = new LinkedHashSet<>();
+    private int sessionId;
+    private int sessionEpoch;
+    private long brokerEpoch = -1;
+    private boolean needsNewSession = true;
+    private boolean openingSession;
+    private long openingRequest;
+    private final long maxIdleWaitMs;
+    private boolean receivedData;
+    private long waitMs;
+
+    ReplicaFetcher(int leader, ShardContext context, ReplicaFetchSettings settings, ShardThrottle throttle, PeerTransport peers) {
+        this.leader = leader;
+        this.context = context;
+        this.settings = settings;
+        this.quota = new FollowerFetchThrottle(this, throttle, Math.max(1, settings.bytes()));
+        this.link = new ReplicaFetcherConnection(leader, context, settings, peers, this);
+        this.maxIdleWaitMs = Math.min(
+                MAX_IDLE_WAIT_FACTOR * (long) settings.waitMs(), TimeUnit.NANOSECONDS.toMillis(settings.responseTimeoutNanos()) / 2);
+    }
+
+    int leader() {
+        return leader;
+    }
+
+    boolean isStalled() {
+        return link.isStalled();
+    }
+
+    boolean isIdle() {
+        return partitions.isEmpty();
+    }
+
+    /** Whether the partition is fetched from here in its current leader epoch. */
+    boolean follows(HostedPartition partition) {
+        @Nullable PartitionFetchState known = partitions.get(partition.key());
+        PartitionReplica replica = partition.replica();
+        return known != null
+                && replica.isFollower()
+                && replica.leader() == leader
+                && known.leaderEpoch() == replica.leaderEpoch();
+    }
+
+    void add(HostedPartition partition) {
+        partitions.put(
+                partition.key(), new PartitionFetchState(partition, partition.replica().leaderEpoch()));
+        forgotten.remove(partition.key());
+        scheduleUpdate(partition.key());
+    }
+
+    void remove(PartitionKey key) {
+        @Nullable PartitionFetchState removed = partitions.remove(key);
+        if (removed != null) {
+            quota.forget(removed);
+        }
+        interrupt(key);
+    }
+
+    void progress(PartitionKey key) {
+        @Nullable PartitionFetchState partition = partitions.get(key);
+        if (partition != null && !partition.paused() && !partition.throttled()) {
+            partition.markProgress();
+            scheduleUpdate(key);
+        }
+    }
+
+    /** Something is to be told of it with the next request. */
+    @Override
+    public void scheduleUpdate(PartitionKey key) {
+        pendingUpdates.add(key);
+        context.iteration().queueFetch();
+    }
+
+    void throttleChanged(PartitionKey key) {
+        @Nullable PartitionFetchState partition = partitions.get(key);
+        if (partition != null) {
+            quota.throttleChanged(key, partition);
+        }
+    }
+
+    /** The leader is to send nothing of it until it is mentioned anew. */
+    @Override
+    public void interrupt(PartitionKey key) {
+        forgotten.add(key);
+        pendingUpdates.remove(key);
+    }
+
+    /** The leader is to go on with one that was interrupted. */
+    @Override
+    public void resume(PartitionKey key) {
+        forgotten.remove(key);
+        scheduleUpdate(key);
+    }
+
+    /** The leader may have moved or restarted, or this broker has a new epoch. */
+    void brokersChanged() {
+        link.brokersChanged();
+        for (PartitionFetchState partition : partitions.values()) {
+            if (partition.paused()) {
+                partition.resume();
+                pendingUpdates.add(partition.partition().key());
+            }
+        }
+        context.iteration().queueFetch();
+    }
+
+    void close() {
+        link.close();
+    }
+
+    @Override
+    public void connected() {
+        needsNewSession = true;
+        openingSession = false;
+        endIteration();
+    }
+
+    @Override
+    public void onBackoffElapsed() {
+        endIteration();
+    }
+
+    // ------------------------------------------------------------------ requests
+
+    /** Sends what is due, and sees to it that one request is always waiting at the leader. */
+    void endIteration() {
+        if (partitions.isEmpty()) {
+            return;
+        }
+        if (!link.isConnected()) {
+            link.connect();
+            return;
+        }
+        @Nullable
+        BrokerImage self = context.brokers().image().brokers().get(context.rules().brokerId());
+        long epoch = self == null ? -1 : self.epoch();
+        if (epoch != brokerEpoch) {
+            brokerEpoch = epoch;
+            needsNewSession = true;
+        }
+        long inFlight = link.inFlight();
+        if (openingSession) {
+            return; // The answer brings the session to go on with; it comes at once.
+        }
+        if (needsNewSession) {
+            startSession();
+        } else if (inFlight == 0 || (inFlight < MAX_IN_FLIGHT && !(pendingUpdates.isEmpty() && forgotten.isEmpty()))) {
+            send(sessionId, nextSessionEpoch(), buildTopics(pendingUpdates), forgottenTopics());
+        }
+    }
+
+    /**
+     * As long as neither side has news, requests are parked ever longer: brokers at rest would
+     * otherwise spend the more on each other, the more of them there are.
+     */
+    private int waitMs(boolean active) {
+        long configured = settings.waitMs();
+        waitMs = active ? configured : Math.max(configured, Math.min(2 * waitMs, maxIdleWaitMs));
+        return (int) waitMs;
+    }
+
+    /** A new session; the leader answers at once what is still parked of the one before. */
+    private void startSession() {
+        needsNewSession = false;
+        openingSession = true;
+        partitions.values().forEach(PartitionFetchState::restart);
+        forgotten.clear();
+        sessionEpoch = 0;
+        openingRequest = link.nextRequest();
+        send(sessionId, 0, buildTopics(partitions.keySet()), List.of());
+    }
+
+    private int nextSessionEpoch() {
+        sessionEpoch = sessionEpoch == Integer.MAX_VALUE ? 1 : sessionEpoch + 1;
+        return sessionEpoch;
+    }
+
+    private List<FetchRequest.FetchTopic> buildTopics(Set<PartitionKey> keys) {
+        Map<UUID, List<FetchRequest.FetchPartition>> topics = new LinkedHashMap<>();
+        for (PartitionKey key : keys) {
+            @Nullable PartitionFetchState partition = partitions.get(key);
+            if (partition != null
+                    && !partition.paused()
+                    && !partition.partition().log().isTruncationPending() // Told once flushed.
+                    && partition.pendingUpdate() != PartitionFetchState.PendingUpdate.NOTHING
+                    && (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START || quota.mayStart(key, partition))) {
+                topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>()).add(scheduleUpdate(key, partition));
+                partition.onUpdateSent(link.nextRequest());
+            }
+        }
+        pendingUpdates.clear();
+        List<FetchRequest.FetchTopic> result = new ArrayList<>(topics.size());
+        topics.forEach((id, list) -> result.add(new FetchRequest.FetchTopic("", id, list)));
+        return result;
+    }
+
+    private FetchRequest.FetchPartition scheduleUpdate(PartitionKey key, PartitionFetchState partition) {
+        var replicaLog = partition.partition().log();
+        boolean start = partition.pendingUpdate() == PartitionFetchState.PendingUpdate.START;
+        return FetchRequest.FetchPartition.builder()
+                .partition(key.partition())
+                .currentLeaderEpoch(partition.leaderEpoch())
+                .fetchOffset(
+                        start
+                                ? replicaLog.logEndOffset()
+                                : partition.partition().acknowledgeable())
+                .lastFetchedEpoch(start ? new ReplicaLogAdapter(replicaLog).latestEpoch() : -1)
+                .logStartOffset(replicaLog.logStartOffset())
+                .highWatermark(CompactionProgress.toRequest(
+                        replicaLog, partition.partition().isCompacted()))
+                .partitionMaxBytes(start ? quota.bytesMax(partition) : 0)
+                // What counts here is all that it promises: a leader that syncs waits for no disk that nobody flushes.
+                .flushedOffset(context.durability().durableOffset(replicaLog.logEndOffset(), replicaLog.flushedOffset()))
+                .build();
+    }
+
+    private List<FetchRequest.ForgottenTopic> forgottenTopics() {
+        if (forgotten.isEmpty()) {
+            return List.of();
+        }
+        Map<UUID, List<Integer>> topics = new LinkedHashMap<>();
+        for (PartitionKey key : forgotten) {
+            topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>()).add(key.partition());
+        }
+        forgotten.clear();
+        List<FetchRequest.ForgottenTopic> result = new ArrayList<>(topics.size());
+        topics.forEach((id, list) -> result.add(new FetchRequest.ForgottenTopic("", id, list)));
+        return result;
+    }
+
+    private void send(
+            int session, int epoch, List<FetchRequest.FetchTopic> topics, List<FetchRequest.ForgottenTopic> forget) {
+        link.send(FetchRequest.builder()
+                .replicaState(new FetchRequest.ReplicaState(context.rules().brokerId(), brokerEpoch))
+                .maxWaitMs(waitMs(receivedData || !(topics.isEmpty() && forget.isEmpty())))
+                .minBytes(1)
+                .maxBytes(settings.responseBytes())
+                .sessionId(session)
+                .sessionEpoch(epoch)
+                .topics(topics)
+                .forgottenTopicsData(forget)
+                .build());
+        receivedData = false;
+    }
+
+    // ------------------------------------------------------------------ responses
+
+    @Override
+    public void onResponse(long request, FetchResponse fetch) {
+        if (openingSession && request == openingRequest) {
+            openingSession = false;
+            sessionId = fetch.sessionId();
+            // Without a session every request names everything.
+            needsNewSession |= sessionId == 0;
+        }
+        receivedData |= !fetch.responses().isEmpty();
+        for (FetchableTopicResponse topic : fetch.responses()) {
+            for (PartitionData data : topic.partitions()) {
+                PartitionKey key = new PartitionKey(topic.topicId(), data.partitionIndex());
+                @Nullable PartitionFetchState partition = partitions.get(key);
+                if (partition != null && partition.accepts(request)) {
+                    handlePartition(key, partition, data);
+                }
+            }
+        }
+        context.iteration().queueFetch();
+    }
+
+    private void handlePartition(PartitionKey key, PartitionFetchState state, PartitionData data) {
+        HostedPartition partition = state.partition();
+        if (!follows(partition)) {
+            return;
+        }
+        ErrorCode error = ErrorCode.forCode(data.errorCode());
+        try {
+            switch (error) {
+                case NONE -> handleRecords(key, state, data);
+                case OFFSET_OUT_OF_RANGE -> restart(key, state, data);
+                case REPLICA_NOT_AVAILABLE -> {
+                    // The leader takes another session for this broker's: one whose first request came late.
+                    needsNewSession = true;
+                    pause(key, state, error);
+                }
+                default -> pause(key, state, error);
+            }
+        } catch (LogException e) {
+            if (e.isTransient()) {
+                pause(key, state, ErrorCode.KAFKA_STORAGE_ERROR);
+            } else {
+                state.pause();
+            }
+            context.disk().logFailed(partition.access(), e);
+        }
+    }
+
+    private void handleRecords(PartitionKey key, PartitionFetchState state, PartitionData data) throws LogException {
+        HostedPartition partition = state.partition();
+        if (data.divergingEpoch().endOffset() >= 0) {
+            EpochEnd end = new EpochEnd(
+                    data.divergingEpoch().epoch(), data.divergingEpoch().endOffset());
+            if (!partition.truncate(end)) {
+                pause(key, state, ErrorCode.OFFSET_NOT_AVAILABLE);
+                return;
+            }
+            state.restart();
+            scheduleUpdate(key);
+            return;
+        }
+        if (partition.missedCompaction(CompactionProgress.of(data))) {
+            restart(key, state, data);
+            return;
+        }
+        int size = 0;
+        if (data.records() instanceof ByteRecords(var bytes) && bytes.hasRemaining()) {
+            size = bytes.remaining();
+            if (!partition.appendFromLeader(bytes)) {
+                pause(key, state, ErrorCode.CORRUPT_MESSAGE);
+                return;
+            }
+            // One that is behind may get its next portion only for this word, and must not be as slow as its flushes.
+            if (context.durability() == Durability.PAGE_CACHE || partition.log().logEndOffset() < data.highWatermark()) {
+                progress(key);
+            }
+        }
+        quota.onFetched(key, state, size, partition.log().logEndOffset() >= data.highWatermark());
+        partition.updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
+        partition.cleanedByAll(CompactionProgress.of(data));
+    }
+
+    /** Empties the log and copies the leader's from its start. */
+    private void restart(PartitionKey key, PartitionFetchState state, PartitionData data) throws LogException {
+        state.partition().restartAt(Math.max(0, data.logStartOffset()));
+        state.restart();
+        scheduleUpdate(key);
+    }
+
+    /** Waits for metadata to explain an error, or for a moment. */
+    private void pause(PartitionKey key, PartitionFetchState state, ErrorCode error) {
+        LOG.debug("Fetching {} from broker {} pauses after {}.", key, leader, error);
+        state.pause();
+        Shard.Timer _ = context.loop()
+                .schedule(
+                        () -> {
+                            if (partitions.get(key) == state && state.paused()) {
+                                state.resume();
+                                scheduleUpdate(key);
+                            }
+                        },
+                        state.backoff().nanosAfter(error, settings.backoffNanos()));
+    }
+}

@@ -1,0 +1,213 @@
+package io.odradek.broker.replica.follow;
+
+import io.odradek.broker.net.PeerLink;
+import io.odradek.broker.net.PeerTransport;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchResponse;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connection on which a shard fetches from one leader. Once lost it is made anew, after pauses
+ * that grow while the leader does not answer. Confined to the shard.
+ */
+final class ReplicaFetcherConnection implements PeerLink.Events {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcherConnection.class);
+    private static final long BACKOFF_MIN_NANOS = 20_000_000;
+    private static final long BACKOFF_MAX_NANOS = 500_000_000;
+    private static final long TIMEOUT_CHECK_NANOS = 5_000_000_000L;
+    private static final long STALL_NANOS = 250_000_000;
+    private static final int ERRORS_LOGGED_EVERY = 50;
+
+    private final int leader;
+    private final ShardContext context;
+    private final ReplicaFetchSettings settings;
+    private final PeerTransport peers;
+    private final FetchListener listener;
+    private @Nullable PeerLink link;
+    private @Nullable BrokerImage connectedBroker;
+    private boolean connected;
+    private boolean backingOff;
+    private boolean closed;
+    private long backoffNanos = BACKOFF_MIN_NANOS;
+    private int failures;
+    private long lastSent;
+    private long lastReceived;
+    private long lastActivityNanos;
+    private long maxWaitNanos;
+
+    /** Who fetches. */
+    interface FetchListener {
+        /** There is a new connection. Requests sent on an earlier one will not be answered. */
+        void connected();
+
+        /** The leader did what the request of this number asked for. */
+        void onResponse(long request, FetchResponse response);
+
+        /** The pause after a failure is over: a good time to {@link #connect} again. */
+        void onBackoffElapsed();
+    }
+
+    ReplicaFetcherConnection(int leader, ShardContext context, ReplicaFetchSettings settings, PeerTransport peers, FetchListener listener) {
+        this.leader = leader;
+        this.context = context;
+        this.settings = settings;
+        this.peers = peers;
+        this.listener = listener;
+    }
+
+    boolean isConnected() {
+        return connected;
+    }
+
+    /** Whether there is no working connection, or a response is overdue. A reason to probe the leader, not yet a failure. */
+    boolean isStalled() {
+        long silentNanos = context.now() - lastActivityNanos;
+        return failures > 0
+                || (connected
+                        ? inFlight() > 0 && silentNanos > maxWaitNanos + STALL_NANOS
+                        : silentNanos > STALL_NANOS);
+    }
+
+    /** How many requests wait for an answer. */
+    long inFlight() {
+        return lastSent - lastReceived;
+    }
+
+    /** The number of the request that is sent next, counted from 1 over all connections. */
+    long nextRequest() {
+        return lastSent + 1;
+    }
+
+    /** Starts to connect, unless that is under way or too early. */
+    void connect() {
+        if (link != null || backingOff || closed) {
+            return;
+        }
+        @Nullable BrokerImage broker = context.brokers().image().brokers().get(leader);
+        Optional<BrokerImage.Endpoint> endpoint =
+                broker == null ? Optional.empty() : broker.endpoint(settings.listener());
+        if (endpoint.isEmpty()) {
+            failed("it has no listener " + settings.listener());
+            return;
+        }
+        connectedBroker = broker;
+        lastActivityNanos = context.now();
+        link = peers.connect(endpoint.get().host(), endpoint.get().port(), context.loop(), this);
+    }
+
+    void send(FetchRequest request) {
+        if (link == null) {
+            return;
+        }
+        if (inFlight() == 0) {
+            lastActivityNanos = context.now();
+        }
+        lastSent++;
+        maxWaitNanos = TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
+        link.send(request, FetchRequest.MAX_VERSION);
+    }
+
+    /** Leaves a process that metadata say has been replaced by another. */
+    void brokersChanged() {
+        @Nullable BrokerImage now = context.brokers().image().brokers().get(leader);
+        if (now != null && connectedBroker != null && !sameIncarnation(now, connectedBroker)) {
+            disconnect("broker " + leader + " has restarted");
+            backoffNanos = BACKOFF_MIN_NANOS;
+        }
+    }
+
+    private static boolean sameIncarnation(BrokerImage a, BrokerImage b) {
+        return a.incarnationId().equals(b.incarnationId()) && a.endpoints().equals(b.endpoints());
+    }
+
+    void close() {
+        closed = true;
+        disconnect("this broker stops");
+    }
+
+    @Override
+    public void connected() {
+        connected = true;
+        lastReceived = lastSent;
+        lastActivityNanos = context.now();
+        scheduleTimeoutCheck(link);
+        listener.connected();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Asks for this very link.
+    private void scheduleTimeoutCheck(@Nullable PeerLink watched) {
+        context.loop()
+                .schedule(
+                        () -> {
+                            if (link != watched || closed) {
+                                return;
+                            }
+                            if (inFlight() > 0 && context.now() - lastActivityNanos > settings.responseTimeoutNanos()) {
+                                disconnect("it has not answered for too long");
+                            } else {
+                                scheduleTimeoutCheck(watched);
+                            }
+                        },
+                        TIMEOUT_CHECK_NANOS);
+    }
+
+    @Override
+    public void response(Response response) {
+        if (!(response instanceof FetchResponse fetch)) {
+            disconnect("it answered a fetch with " + response.getClass().getSimpleName());
+            return;
+        }
+        lastReceived++;
+        lastActivityNanos = context.now();
+        backoffNanos = BACKOFF_MIN_NANOS;
+        if (fetch.errorCode() != 0) {
+            ErrorCode error = ErrorCode.forCode(fetch.errorCode());
+            LOG.info("Broker {} refused a fetch: {}. Starting anew.", leader, error);
+            disconnect("it refused a fetch with " + error);
+            return;
+        }
+        failures = 0;
+        listener.onResponse(lastReceived, fetch);
+    }
+
+    @Override
+    public void closed(String reason) {
+        link = null;
+        connected = false;
+        failed(reason);
+    }
+
+    private void disconnect(String reason) {
+        if (link != null) {
+            link.close();
+            closed(reason);
+        }
+    }
+
+    private void failed(String reason) {
+        if (closed) {
+            return;
+        }
+        if (failures++ % ERRORS_LOGGED_EVERY == 0) {
+            LOG.info("Cannot fetch from broker {}: {}. Trying again.", leader, reason);
+        }
+        backingOff = true;
+        Shard.Timer _ = context.loop()
+                .schedule(
+                        () -> {
+                            backingOff = false;
+                            listener.onBackoffElapsed();
+                        },
+                        backoffNanos);
+        backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
+    }
+}

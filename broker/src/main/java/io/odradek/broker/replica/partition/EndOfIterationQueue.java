@@ -1,0 +1,91 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.shard.Shard;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What waits for the end of a shard's turn: flushes, news to fetch sessions and fetches to leaders
+ * are started once for all that the turn brought. Confined to its shard.
+ */
+public final class EndOfIterationQueue {
+    private final Shard shard;
+    private final ShardIoScheduler disk;
+    private final Runnable finalAction;
+    private final Map<FetchWatch.Subscriber, List<FetchWatch.Notification>> outbox = new LinkedHashMap<>();
+    private List<ManagedReplica> flushes = new ArrayList<>();
+    private List<ManagedReplica> toNotify = new ArrayList<>();
+    private boolean scheduled;
+
+    /**
+     * @param finalAction what ends every turn
+     */
+    public EndOfIterationQueue(Shard shard, ShardIoScheduler disk, Runnable finalAction) {
+        this.disk = disk;
+        this.shard = shard;
+        this.finalAction = finalAction;
+    }
+
+    void queueFlush(ManagedReplica partition) {
+        flushes.add(partition);
+        schedule();
+    }
+
+    void queueNotification(ManagedReplica partition) {
+        if (!partition.notificationQueued) {
+            partition.notificationQueued = true;
+            toNotify.add(partition);
+            schedule();
+        }
+    }
+
+    void send(FetchWatch.Subscriber subscriber, FetchWatch.Notification notification) {
+        outbox.computeIfAbsent(subscriber, _ -> new ArrayList<>(2)).add(notification);
+        schedule();
+    }
+
+    /** Something is to be fetched or told to a leader. */
+    public void queueFetch() {
+        schedule();
+    }
+
+    private void schedule() {
+        if (!scheduled) {
+            scheduled = true;
+            shard.execute(this::runQueued);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // There is one object to a shard.
+    private void runQueued() {
+        scheduled = false;
+        if (!flushes.isEmpty()) {
+            List<ManagedReplica> due = flushes;
+            flushes = new ArrayList<>();
+            disk.batchFlushes(() -> due.forEach(ManagedReplica::flush));
+        }
+        if (!toNotify.isEmpty()) {
+            List<ManagedReplica> due = toNotify;
+            toNotify = new ArrayList<>();
+            for (ManagedReplica partition : due) {
+                partition.notificationQueued = false;
+                partition.notifyWatchers();
+            }
+        }
+        while (!outbox.isEmpty()) {
+            Map.Entry<FetchWatch.Subscriber, List<FetchWatch.Notification>> next =
+                    outbox.entrySet().iterator().next();
+            FetchWatch.Subscriber subscriber = next.getKey();
+            List<FetchWatch.Notification> notifications = next.getValue();
+            outbox.remove(subscriber);
+            if (subscriber.shard() == shard) {
+                subscriber.onNotifications(notifications);
+            } else {
+                subscriber.shard().execute(() -> subscriber.onNotifications(notifications));
+            }
+        }
+        finalAction.run();
+    }
+}

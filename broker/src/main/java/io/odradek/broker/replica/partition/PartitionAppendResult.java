@@ -1,0 +1,49 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.batch.BatchProblem;
+import io.odradek.log.partition.AppendOutcome;
+import io.odradek.wire.api.ErrorCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a producer is told about one partition.
+ *
+ * @param appendTimeMs -1 unless the topic stamps records with it
+ * @param invalidRecords the records that are to blame for {@code message}, by their number in the batch
+ */
+public record PartitionAppendResult(
+        ErrorCode error,
+        @Nullable String message,
+        long firstOffset,
+        long appendTimeMs,
+        long logStartOffset,
+        int leader,
+        int leaderEpoch,
+        List<Integer> invalidRecords) {
+    public PartitionAppendResult(
+            ErrorCode error,
+            @Nullable String message,
+            long firstOffset,
+            long appendTimeMs,
+            long logStartOffset,
+            int leader,
+            int leaderEpoch) {
+        this(error, message, firstOffset, appendTimeMs, logStartOffset, leader, leaderEpoch, List.of());
+    }
+
+    /** The records cannot be taken, whoever leads the partition. */
+    public static PartitionAppendResult rejected(BatchProblem problem) {
+        return new PartitionAppendResult(
+                AppendErrorCodes.code(problem.reason()), problem.message(), -1, -1, -1, -1, -1, problem.records());
+    }
+
+    public static PartitionAppendResult rejected(AppendOutcome.Rejected rejected, int leader, int epoch) {
+        return new PartitionAppendResult(
+                AppendErrorCodes.code(rejected.reason()), rejected.message(), -1, -1, -1, leader, epoch, rejected.records());
+    }
+
+    public static PartitionAppendResult failed(ErrorCode error, @Nullable String message, int leader, int epoch) {
+        return new PartitionAppendResult(error, message, -1, -1, -1, leader, epoch);
+    }
+}

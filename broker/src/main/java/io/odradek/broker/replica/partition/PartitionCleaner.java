@@ -1,0 +1,292 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.clean.CleanPlan;
+import io.odradek.log.clean.CleanRules;
+import io.odradek.log.clean.OffsetMap;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.partition.Cleaning;
+import io.odradek.log.partition.CleaningStep;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compacts one partition's log, on every replica by itself: step after step on I/O threads, with a
+ * rest between them where the rate is bounded. Confined to its shard.
+ */
+final class PartitionCleaner {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionCleaner.class);
+
+    private final PartitionAccess partition;
+    private final Shard shard;
+    private final ShardIoScheduler disk;
+    private final Runnable onRolled;
+    private final Runnable onCompacted;
+    private @Nullable CleanRules rules;
+    private @Nullable Cleaning cleaning;
+    private @Nullable Runnable whenEnded;
+    private @Nullable Runnable whenStopped;
+    private boolean stepping;
+    private boolean failed;
+    private boolean stopped;
+    private boolean paused;
+    private long startedAt;
+
+    /** Intrusive, of {@link ShardCompactionCandidates}: whether it is on its list, and when to look again. */
+    boolean listed;
+
+    long nextCheckMs;
+
+    /**
+     * @param onRolled told when the active segment was closed, which is to be flushed
+     * @param onCompacted told when the log has less in it
+     */
+    PartitionCleaner(PartitionAccess partition, Shard shard, ShardIoScheduler disk, Runnable onRolled, Runnable onCompacted) {
+        this.partition = partition;
+        this.shard = shard;
+        this.disk = disk;
+        this.onRolled = onRolled;
+        this.onCompacted = onCompacted;
+    }
+
+    /** What the topic says now; null when it is not to be compacted. */
+    void rules(@Nullable CleanRules changed) {
+        rules = changed;
+        failed = false;
+        nextCheckMs = 0;
+        if (changed == null && cleaning != null) {
+            cleaning.cancel();
+        }
+    }
+
+    boolean isEnabled() {
+        return rules != null;
+    }
+
+    /** No segment is exchanged while it is paused. */
+    void pause(boolean value) {
+        paused = value;
+        if (paused && cleaning != null) {
+            cleaning.cancel();
+        }
+    }
+
+    boolean isEligible() {
+        return rules != null && !failed && !stopped;
+    }
+
+    boolean hasFailed() {
+        return failed;
+    }
+
+    boolean isRunning() {
+        return whenEnded != null;
+    }
+
+    /** Whether it is worth the work. Where only the disk can tell, it may be, after all others: {@link #start} finds out. */
+    CleanPlan.Decision evaluate() {
+        try {
+            return decide(new NonBlockingReader());
+        } catch (PageCacheMissException miss) {
+            disk.prefetchSerially(miss, () -> {});
+            return new CleanPlan.Clean(0, 0, 0);
+        }
+    }
+
+    private CleanPlan.Decision decide(NonBlockingReader reader) throws PageCacheMissException {
+        CleanRules currentRules = rules;
+        if (currentRules == null || failed || stopped || paused) {
+            return new CleanPlan.NotYet(CleanPlan.NEVER);
+        }
+        partition.log().allowRemovalBelow(partition.replica().cleanedByAll());
+        int segments = partition.log().segmentCount();
+        try {
+            return reader.tryRead(() ->
+                    partition.log().planCleaning(currentRules, partition.replica().highWatermark(), shard.wallClockMs()));
+        } catch (LogException e) {
+            disk.logFailed(partition, e);
+            return new CleanPlan.NotYet(CleanPlan.NEVER);
+        } finally {
+            if (partition.log().segmentCount() != segments) {
+                onRolled.run();
+            }
+        }
+    }
+
+    /** Compacts, if it is still worth it; {@code ended} is told on the shard. */
+    void start(CleanerSettings settings, Runnable ended) {
+        if (isRunning()) {
+            ended.run();
+            return;
+        }
+        whenEnded = ended;
+        startedAt = shard.nanoTime();
+        ifCleanable(new NonBlockingReader(), (plan, _) -> {
+            stepping = true;
+            disk.run(
+                    () -> new OffsetMap(settings.mapBytes(), settings.loadFactor(), plan.to() - plan.from()),
+                    map -> begin(settings, map));
+        });
+    }
+
+    private void begin(CleanerSettings settings, OffsetMap map) {
+        stepping = false;
+        ifCleanable(new NonBlockingReader(), (plan, currentRules) -> {
+            cleaning = partition.log().beginCleaning(plan, currentRules, map, shard.wallClockMs());
+            advance(settings, new NonBlockingReader());
+        });
+    }
+
+    /** Ends otherwise. */
+    private void ifCleanable(NonBlockingReader reader, BiConsumer<CleanPlan.Clean, CleanRules> callback) {
+        try {
+            if (decide(reader) instanceof CleanPlan.Clean plan && rules != null) {
+                callback.accept(plan, rules);
+            } else {
+                finish();
+            }
+        } catch (PageCacheMissException miss) {
+            prefetch(miss, () -> ifCleanable(reader, callback));
+        }
+    }
+
+    private void prefetch(PageCacheMissException miss, Runnable retry) {
+        stepping = true;
+        disk.prefetch(miss, () -> {
+            stepping = false;
+            retry.run();
+        });
+    }
+
+    private void advance(CleanerSettings settings, NonBlockingReader reader) {
+        Cleaning running = cleaning;
+        if (stopped || running == null) {
+            finish();
+            return;
+        }
+        try {
+            @Nullable CleaningStep step = reader.<@Nullable CleaningStep, LogException>tryRead(running::next);
+            if (step == null) {
+                report(running);
+                finish();
+                return;
+            }
+            stepping = true;
+            disk.run(
+                    () -> {
+                        step.run();
+                        return step;
+                    },
+                    done -> onStepDone(settings, running, done));
+        } catch (PageCacheMissException miss) {
+            prefetch(miss, () -> advance(settings, reader));
+        } catch (LogException e) {
+            disk.logFailed(partition, e);
+            finish();
+        }
+    }
+
+    private void onStepDone(CleanerSettings settings, Cleaning running, CleaningStep step) {
+        stepping = false;
+        try {
+            running.done(step);
+        } catch (LogException e) {
+            disk.logFailed(partition, e);
+            finish();
+            return;
+        }
+        long throttleNanos = settings.throttleNanos(step.bytes());
+        if (throttleNanos > 0 && !stopped) {
+            var _ = shard.schedule(() -> resumeAfterThrottle(settings, running), throttleNanos);
+        } else {
+            advance(settings, new NonBlockingReader());
+        }
+    }
+
+    private void resumeAfterThrottle(CleanerSettings settings, Cleaning running) {
+        if (running == cleaning) {
+            advance(settings, new NonBlockingReader());
+        }
+    }
+
+    private void report(Cleaning finished) {
+        switch (finished.state()) {
+            case DONE -> {
+                LOG.info(
+                        "Compacted {}-{} to offset {}: {} records went, in {} ms.",
+                        partition.topic(),
+                        partition.key().partition(),
+                        finished.cleanedTo(),
+                        finished.recordsRemoved(),
+                        (shard.nanoTime() - startedAt) / 1_000_000);
+                if (finished.unreadableBatches() > 0) {
+                    LOG.warn(
+                            "{} batches of {}-{} cannot be unpacked; compaction leaves them alone.",
+                            finished.unreadableBatches(),
+                            partition.topic(),
+                            partition.key().partition());
+                }
+                onCompacted.run();
+            }
+            case FAILED -> {
+                Exception cause = finished.failure();
+                boolean transientFailure = cause instanceof IOException e && isTransient(e);
+                failed = !transientFailure;
+                LOG.warn(
+                        "Partition {}-{} is not compacted {}: {}. Reading and writing go on.",
+                        partition.topic(),
+                        partition.key().partition(),
+                        transientFailure
+                                ? "for want of space, which is tried again"
+                                : "any more, until the broker restarts or its topic's configuration" + " changes",
+                        String.valueOf(cause));
+            }
+            case VOID, RUNNING -> {}
+        }
+    }
+
+    private static boolean isTransient(IOException cause) {
+        return LogException.categoryOf(cause) == LogException.Category.FULL;
+    }
+
+    private void finish() {
+        if (cleaning != null) {
+            cleaning.abandon();
+            cleaning = null;
+        }
+        Runnable ended = whenEnded;
+        whenEnded = null;
+        if (ended != null) {
+            ended.run();
+        }
+        Runnable next = whenStopped;
+        whenStopped = null;
+        if (next != null) {
+            next.run();
+        }
+    }
+
+    /** For good. What an I/O thread is doing goes on for a moment. */
+    void requestStop() {
+        stopped = true;
+        if (cleaning != null) {
+            cleaning.cancel();
+        }
+    }
+
+    /** {@code callback} runs once no I/O thread is at work here. */
+    void stop(Runnable callback) {
+        requestStop();
+        if (stepping) {
+            whenStopped = callback;
+        } else {
+            finish();
+            callback.run();
+        }
+    }
+}

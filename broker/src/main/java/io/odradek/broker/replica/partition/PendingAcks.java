@@ -1,0 +1,98 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.broker.replica.rules.Durability;
+import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.wait.OffsetWaiters;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.wire.api.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The producers whose records are in a partition's log and who wait for more. Confined to its
+ * shard.
+ */
+final class PendingAcks {
+    private final PartitionReplica replica;
+    private final PartitionLog log;
+    private final Durability durability;
+    private final FlushSchedule flushes;
+    private final OffsetWaiters<ShardAppendRequest.PendingAck> awaitingCommit = new OffsetWaiters<>();
+    private final OffsetWaiters<ShardAppendRequest.PendingAck> awaitingFsync = new OffsetWaiters<>();
+
+    private final OffsetWaiters<Unflushed> awaitingFsyncThenCommit = new OffsetWaiters<>();
+
+    /** With {@code acks=all} it waits for the fsync of {@code flush.messages}, then for the high watermark. */
+    private record Unflushed(long end, ShardAppendRequest.PendingAck pendingAck) {}
+
+    PendingAcks(PartitionReplica replica, PartitionLog log, Durability durability, FlushSchedule flushes) {
+        this.flushes = flushes;
+        this.replica = replica;
+        this.log = log;
+        this.durability = durability;
+    }
+
+    /** Answers now or later, as {@code acks} asks: what was appended at these offsets is done. */
+    void await(ShardAppendRequest batch, int index, long first, long last, long appendTimeMs) {
+        PartitionAppendResult result = new PartitionAppendResult(
+                ErrorCode.NONE,
+                null,
+                first,
+                appendTimeMs,
+                log.logStartOffset(),
+                replica.leader(),
+                replica.leaderEpoch());
+        if (batch.acks() != 0 && durability == Durability.PAGE_CACHE && last >= flushes.acknowledgeable()) {
+            ShardAppendRequest.PendingAck pendingAck = batch.await(index, result);
+            if (batch.acks() == 1) {
+                awaitingFsync.add(last + 1, pendingAck);
+            } else {
+                awaitingFsyncThenCommit.add(last + 1, new Unflushed(last + 1, pendingAck));
+            }
+        } else if (batch.acks() == -1) {
+            if (last < replica.highWatermark()) {
+                batch.complete(index, result);
+            } else {
+                awaitingCommit.add(last + 1, batch.await(index, result));
+            }
+        } else if (batch.acks() == 1 && durability == Durability.SYNC && last >= log.flushedOffset()) {
+            awaitingFsync.add(last + 1, batch.await(index, result));
+        } else {
+            batch.complete(index, result);
+        }
+    }
+
+    /** The watermark may have moved, or the in-sync set become too small. */
+    void completeCommitted() {
+        awaitingCommit.release(replica.highWatermark(), ShardAppendRequest.PendingAck::succeed);
+        if (!awaitingCommit.isEmpty() && replica.isLeader() && !replica.hasMinIsr()) {
+            failAll(
+                    awaitingCommit,
+                    ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                    "The records are in the leader's log, but so many replicas have left the"
+                            + " in-sync set since that it is smaller than min.insync.replicas.");
+        }
+    }
+
+    private void awaitCommit(Unflushed waiter) {
+        awaitingCommit.add(waiter.end, waiter.pendingAck);
+    }
+
+    void onFlushed() {
+        if (!awaitingFsyncThenCommit.isEmpty()) {
+            awaitingFsyncThenCommit.release(log.flushedOffset(), this::awaitCommit);
+        }
+        awaitingFsync.release(log.flushedOffset(), ShardAppendRequest.PendingAck::succeed);
+    }
+
+    /** Whether the records stay is another leader's to say. */
+    void onRoleEnded() {
+        awaitingFsyncThenCommit.releaseAll(this::awaitCommit);
+        failAll(awaitingCommit, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+        failAll(awaitingFsync, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+    }
+
+    private void failAll(OffsetWaiters<ShardAppendRequest.PendingAck> waiters, ErrorCode error, @Nullable String message) {
+        PartitionAppendResult result = PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
+        waiters.releaseAll(pending -> pending.finish(result));
+    }
+}

@@ -1,0 +1,48 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.shard.Shard;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Tells the time to those replicas whose rules wait for it. Confined to its shard. */
+public final class ReplicaTicker {
+    private static final long TICK_NANOS = 200_000_000;
+
+    private final Shard shard;
+    private final Set<ManagedReplica> ticking = new LinkedHashSet<>();
+    private boolean scheduled;
+
+    public ReplicaTicker(Shard shard) {
+        this.shard = shard;
+    }
+
+    void start(ManagedReplica partition) {
+        partition.ticking = true;
+        ticking.add(partition);
+        schedule();
+    }
+
+    void forget(ManagedReplica partition) {
+        ticking.remove(partition);
+    }
+
+    private void schedule() {
+        if (!scheduled && !ticking.isEmpty()) {
+            scheduled = true;
+            shard.schedule(this::tick, TICK_NANOS);
+        }
+    }
+
+    private void tick() {
+        scheduled = false;
+        for (ManagedReplica partition : List.copyOf(ticking)) {
+            partition.tick();
+        }
+        ticking.removeIf(partition -> {
+            partition.ticking = partition.needsTicks();
+            return !partition.ticking;
+        });
+        schedule();
+    }
+}

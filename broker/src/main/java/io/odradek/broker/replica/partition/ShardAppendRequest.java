@@ -1,0 +1,140 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of one produce request that belongs to one shard, and its one timer. Filled by the
+ * connection, then handed over; confined to that shard from then on.
+ */
+public final class ShardAppendRequest {
+    /** One partition's records. */
+    public record Item(int index, PartitionKey key, ByteBuffer records) {
+        public Item with(ByteBuffer replacement) {
+            return new Item(index, key, replacement);
+        }
+    }
+
+    /** Records in the log whose producer waits. Confined to its partition's shard. */
+    static final class PendingAck {
+        private final ShardAppendRequest batch;
+        private final int index;
+        private final PartitionAppendResult successResult;
+        private boolean done;
+
+        private PendingAck(ShardAppendRequest batch, int index, PartitionAppendResult successResult) {
+            this.batch = batch;
+            this.index = index;
+            this.successResult = successResult;
+        }
+
+        void succeed() {
+            finish(successResult);
+        }
+
+        void finish(PartitionAppendResult result) {
+            if (!done) {
+                done = true;
+                batch.finished(index, result);
+            }
+        }
+    }
+
+    private final AppendResultSink sink;
+    private final short acks;
+    private final long timeoutNanos;
+    private final @Nullable TransactionalClient client;
+    private final List<Item> items = new ArrayList<>(1);
+    private final List<PendingAck> waiting = new ArrayList<>(1);
+    private int unconsumed;
+    private int pendingCount;
+    private Shard.@Nullable Timer timer;
+
+    public ShardAppendRequest(AppendResultSink sink, short acks, long timeoutNanos) {
+        this(sink, acks, timeoutNanos, null);
+    }
+
+    /**
+     * @param client who writes in a transaction, if the request says so
+     */
+    public ShardAppendRequest(AppendResultSink sink, short acks, long timeoutNanos, @Nullable TransactionalClient client) {
+        this.sink = sink;
+        this.acks = acks;
+        this.timeoutNanos = timeoutNanos;
+        this.client = client;
+    }
+
+    public void add(int index, PartitionKey key, ByteBuffer records) {
+        items.add(new Item(index, key, records));
+        unconsumed++;
+    }
+
+    public List<Item> items() {
+        return items;
+    }
+
+    short acks() {
+        return acks;
+    }
+
+    @Nullable
+    TransactionalClient client() {
+        return client;
+    }
+
+    /** The records of so many more items will not be read again. */
+    public void markConsumed(int count) {
+        unconsumed -= count;
+        if (unconsumed == 0) {
+            // They may be overwritten from now on, long before the answer.
+            items.clear();
+            sink.onRecordsConsumed();
+        }
+    }
+
+    public void complete(int index, PartitionAppendResult result) {
+        sink.acked(index, result);
+    }
+
+    /** The answer comes later. */
+    PendingAck await(int index, PartitionAppendResult successResult) {
+        PendingAck pendingAck = new PendingAck(this, index, successResult);
+        waiting.add(pendingAck);
+        pendingCount++;
+        return pendingAck;
+    }
+
+    void finished(int index, PartitionAppendResult result) {
+        pendingCount--;
+        if (pendingCount == 0 && timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+        sink.acked(index, result);
+    }
+
+    /** What was appended and still waits does so for a limited time. */
+    public void startTimer(Shard shard) {
+        if (pendingCount > 0 && timer == null) {
+            timer = shard.schedule(this::timedOut, timeoutNanos);
+        }
+    }
+
+    private void timedOut() {
+        timer = null;
+        PartitionAppendResult timedOutResult = PartitionAppendResult.failed(
+                ErrorCode.REQUEST_TIMED_OUT,
+                "The records are in the leader's log, but its disk (acks=1) or the in-sync replicas"
+                        + " (acks=all) have not confirmed them within the request's timeout.",
+                -1,
+                -1);
+        for (PendingAck pendingAck : List.copyOf(waiting)) {
+            pendingAck.finish(timedOutResult);
+        }
+    }
+}

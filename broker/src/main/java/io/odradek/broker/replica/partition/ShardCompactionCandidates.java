@@ -1,0 +1,74 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.clean.CleanPlan;
+import io.odradek.log.clean.CleanRules;
+import io.odradek.log.shard.Shard;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which partitions of a shard may be worth compacting: those that have changed since somebody
+ * looked, and those whose time will come. The others are not looked at. Confined to its shard.
+ */
+public final class ShardCompactionCandidates {
+
+    /**
+     * A partition that is worth it.
+     *
+     * @param dirtyRatio the larger, the sooner
+     */
+    public record Candidate(PartitionCleaner partition, double dirtyRatio) {}
+
+    private final Shard shard;
+    private final Set<PartitionCleaner> listed = new LinkedHashSet<>();
+
+    public ShardCompactionCandidates(Shard shard) {
+        this.shard = shard;
+    }
+
+    /** More is committed, flushed or gone. */
+    void changed(PartitionCleaner partition) {
+        partition.nextCheckMs = 0;
+        if (!partition.listed && partition.isEligible()) {
+            partition.listed = true;
+            listed.add(partition);
+        }
+    }
+
+    public void configured(PartitionCleaner partition, @Nullable CleanRules rules) {
+        partition.rules(rules);
+        changed(partition);
+    }
+
+    /** Those that are worth it now. */
+    public List<Candidate> candidates() {
+        long now = shard.wallClockMs();
+        List<Candidate> found = new ArrayList<>();
+        Iterator<PartitionCleaner> each = listed.iterator();
+        while (each.hasNext()) {
+            PartitionCleaner partition = each.next();
+            if (partition.isRunning() || partition.nextCheckMs > now) {
+                continue;
+            }
+            switch (partition.evaluate()) {
+                case CleanPlan.Clean(long _, long _, double ratio) -> found.add(new Candidate(partition, ratio));
+                case CleanPlan.NotYet(long againAtMs) -> {
+                    partition.nextCheckMs = againAtMs;
+                    if (againAtMs == CleanPlan.NEVER) {
+                        partition.listed = false;
+                        each.remove();
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    public void start(PartitionCleaner partition, CleanerSettings settings, Runnable ended) {
+        partition.start(settings, ended);
+    }
+}

@@ -1,0 +1,219 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.partition.ProducerState;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who may write in transactions to a partition that this broker leads: whose transaction is open in
+ * its log, and of whom the coordinator says that the partition belongs to it. Without that question
+ * a record that comes after its transaction's end would open another, which nobody ends. Confined to
+ * the partition's shard.
+ */
+final class TransactionVerificationGate {
+    private record Waiter(TransactionalWriter writer, Consumer<ErrorCode> callback) {}
+
+    /** What one producer waits for, in the order in which it came. */
+    private static final class Verification {
+        final Deque<Waiter> waiter = new ArrayDeque<>(1);
+
+        /** A marker came since it was asked. */
+        boolean outdated;
+    }
+
+    private final PartitionAccess partition;
+    private final Shard shard;
+    private final TransactionVerifier check;
+    private final RecordBatchView view = new RecordBatchView();
+    private final Map<Long, Verification> verifications = new HashMap<>(0);
+
+    /** When the open transactions of this leadership began, by producer. */
+    private final Map<Long, Long> startTimes = new HashMap<>(0);
+
+    TransactionVerificationGate(PartitionAccess partition, Shard shard, TransactionVerifier check) {
+        this.partition = partition;
+        this.shard = shard;
+        this.check = check;
+    }
+
+    /** Whether records belong to a transaction or come from a producer with an open one, and so must be {@link #admit admitted}. */
+    boolean needsVerification(ByteBuffer records) {
+        return records.remaining() >= BatchFormat.RECORDS
+                && view.wrap(records, records.position()).magic() == BatchFormat.CURRENT_MAGIC
+                && view.hasProducerId()
+                && (view.isTransactional() || (!startTimes.isEmpty() && hasOpenTransaction(view.producerId())));
+    }
+
+    private boolean hasOpenTransaction(long producerId) {
+        @Nullable ProducerState producer = partition.log().producer(producerId);
+        return producer != null && producer.isInTransaction();
+    }
+
+    /**
+     * Runs {@code write} once the producer of the item's records may write, or answers why it may
+     * not. Returns false if that has to wait: then it is told later that the records were taken.
+     */
+    boolean admit(ShardAppendRequest batch, ShardAppendRequest.Item item, Runnable write) {
+        view.wrap(item.records(), item.records().position());
+        if (!view.isTransactional()) {
+            batch.complete(
+                    item.index(),
+                    PartitionAppendResult.failed(
+                            ErrorCode.INVALID_TXN_STATE,
+                            "The batch is not transactional, but its producer has an open transaction.",
+                            -1,
+                            -1));
+            return true;
+        }
+        PendingAppend append = new PendingAppend(batch, item, write);
+        verify(new TransactionalWriter(batch.client(), view.producerId(), view.producerEpoch()), append);
+        append.deferred = !append.completed;
+        return append.completed;
+    }
+
+    /** One partition's part of a produce request. */
+    private final class PendingAppend implements Consumer<ErrorCode> {
+        private final ShardAppendRequest batch;
+        private final ShardAppendRequest.Item item;
+        private final Runnable write;
+        private boolean completed;
+        private boolean deferred;
+
+        PendingAppend(ShardAppendRequest batch, ShardAppendRequest.Item item, Runnable write) {
+            this.batch = batch;
+            this.item = item;
+            this.write = write;
+        }
+
+        @Override
+        public void accept(ErrorCode error) {
+            completed = true;
+            if (error == ErrorCode.NONE) {
+                write.run();
+            } else {
+                batch.complete(item.index(), errorResult(error));
+            }
+            if (deferred) {
+                batch.markConsumed(1);
+                batch.startTimer(shard);
+            }
+        }
+    }
+
+    /** As a producer expects it: what passes is an error that it tries again after. */
+    private PartitionAppendResult errorResult(ErrorCode error) {
+        int leader = partition.replica().leader();
+        int epoch = partition.replica().leaderEpoch();
+        return switch (error) {
+            case CONCURRENT_TRANSACTIONS, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR ->
+                PartitionAppendResult.failed(
+                        ErrorCode.NOT_ENOUGH_REPLICAS,
+                        "The transaction's coordinator cannot say yet whether the partition belongs to it: " + error,
+                        leader,
+                        epoch);
+            case PRODUCER_FENCED ->
+                PartitionAppendResult.failed(
+                        ErrorCode.INVALID_PRODUCER_EPOCH,
+                        "A newer producer has taken over the transactional id.",
+                        leader,
+                        epoch);
+            case INVALID_TXN_STATE, TRANSACTION_ABORTABLE ->
+                PartitionAppendResult.failed(
+                        error, "The partition is not in an open transaction of the producer.", leader, epoch);
+            default -> PartitionAppendResult.failed(error, null, leader, epoch);
+        };
+    }
+
+    /**
+     * Whether the producer may write; answered at once where its transaction is open, and always so
+     * that nothing has happened to the partition in between.
+     */
+    void verify(TransactionalWriter writer, Consumer<ErrorCode> callback) {
+        long producerId = writer.producerId();
+        @Nullable Verification pending = verifications.get(producerId);
+        if (pending != null) {
+            pending.waiter.add(new Waiter(writer, callback));
+            return;
+        }
+        @Nullable ProducerState producer = partition.log().producer(producerId);
+        if (producer != null && producer.isInTransaction() && producer.epoch() == writer.producerEpoch()) {
+            callback.accept(ErrorCode.NONE);
+        } else if (writer.client() == null) {
+            callback.accept(ErrorCode.INVALID_TXN_STATE);
+        } else {
+            Verification verification = new Verification();
+            verification.waiter.add(new Waiter(writer, callback));
+            verifications.put(producerId, verification);
+            sendVerification(verification, writer, writer.client());
+        }
+    }
+
+    private void sendVerification(Verification verification, TransactionalWriter writer, TransactionalClient client) {
+        verification.outdated = false;
+        check.verify(
+                client,
+                writer,
+                partition.topic(),
+                partition.key().partition(),
+                verdict -> onVerified(verification, writer, client, verdict));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Asks for this very question.
+    private void onVerified(
+            Verification verification,
+            TransactionalWriter writer,
+            TransactionalClient client,
+            TransactionVerifier.VerificationResult verificationResult) {
+        if (verifications.get(writer.producerId()) != verification) {
+            return; // Somebody else leads, and who waited knows.
+        }
+        if (verification.outdated && verificationResult.error() == ErrorCode.NONE) {
+            sendVerification(verification, writer, client);
+            return;
+        }
+        verifications.remove(writer.producerId());
+        if (verificationResult.error() == ErrorCode.NONE) {
+            startTimes.put(writer.producerId(), verificationResult.startedMs());
+        }
+        for (Waiter waiter : verification.waiter) {
+            if (waiter.writer.producerEpoch() == writer.producerEpoch()) {
+                waiter.callback.accept(verificationResult.error());
+            } else {
+                verify(waiter.writer, waiter.callback);
+            }
+        }
+    }
+
+    /** Whether a marker is to be left out, for what it ends has ended. */
+    boolean isLate(TxnMarkerRequest marker) {
+        @Nullable ProducerState producer = partition.log().producer(marker.producerId());
+        return producer != null && marker.isLate(producer, startTimes.getOrDefault(marker.producerId(), -1L));
+    }
+
+    /** A producer's transaction has its marker. */
+    void onMarker(long producerId) {
+        startTimes.remove(producerId);
+        @Nullable Verification pending = verifications.get(producerId);
+        if (pending != null) {
+            pending.outdated = true;
+        }
+    }
+
+    void onRoleEnded() {
+        startTimes.clear();
+        List<Verification> all = List.copyOf(verifications.values());
+        verifications.clear();
+        all.forEach(
+                verification -> verification.waiter.forEach(waiting -> waiting.callback.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
+    }
+}

@@ -1,0 +1,172 @@
+package io.odradek.broker.replica.rules;
+
+/** What a leader knows of one follower. Pure. */
+final class FollowerState {
+    static final long UNKNOWN = -1;
+
+    private final int id;
+    private long brokerEpoch = -1;
+    private long logEnd = UNKNOWN;
+    private long flushed = UNKNOWN;
+    private boolean inIsr;
+    private boolean logMatches;
+    private long cleanedTo;
+
+    /** Where its log starts, as its incarnation {@link #logStartEpoch} told. */
+    private long logStart;
+
+    private long logStartEpoch = -1;
+
+    /** The last moment at which it was known to have had all that the leader then had. */
+    private long caughtUpAt;
+
+    /** The leader's log end at {@link #markAt}; once reached, it was caught up at that moment. */
+    private long markEnd;
+
+    private long markAt;
+
+    private boolean joining;
+    private long joiningSince;
+
+    /**
+     * @param assumeCaughtUp whether it starts with the benefit of the doubt
+     */
+    FollowerState(int id, boolean inIsr, boolean assumeCaughtUp, long leaderEnd, long lagMaxNanos, long now) {
+        this.id = id;
+        this.inIsr = inIsr;
+        this.caughtUpAt = assumeCaughtUp ? now : now - lagMaxNanos - 1;
+        this.markEnd = leaderEnd;
+        this.markAt = now;
+    }
+
+    int id() {
+        return id;
+    }
+
+    long brokerEpoch() {
+        return brokerEpoch;
+    }
+
+    long logEnd() {
+        return logEnd;
+    }
+
+    long flushed() {
+        return flushed;
+    }
+
+    boolean inIsr() {
+        return inIsr;
+    }
+
+    void inIsr(boolean in) {
+        inIsr = in;
+        if (in) {
+            joining = false;
+        }
+    }
+
+    /** How far it counts towards the high watermark. */
+    long durableOffset(Durability durability) {
+        return durability.durableOffset(logEnd, flushed);
+    }
+
+    /** Whether {@code epoch} is of a process that a newer one has replaced. */
+    boolean isStaleEpoch(long epoch) {
+        return epoch < brokerEpoch;
+    }
+
+    /**
+     * This incarnation's log was compared with the leader's: what it tells is about shared records.
+     */
+    void markLogMatches(long epoch) {
+        brokerEpoch = epoch;
+        logMatches = true;
+    }
+
+    /** Its log parts from the leader's: nothing it told before counts. */
+    void markDiverged(long epoch) {
+        brokerEpoch = epoch;
+        logMatches = false;
+        cleanedTo = 0;
+        logEnd = UNKNOWN;
+        flushed = UNKNOWN;
+    }
+
+    boolean logMatches(long epoch) {
+        return logMatches && epoch == brokerEpoch;
+    }
+
+    void cleanedTo(long offset) {
+        cleanedTo = offset;
+    }
+
+    /** How far it has compacted; 0 until its log was compared with the leader's. */
+    long cleanedTo() {
+        return logMatches ? cleanedTo : 0;
+    }
+
+    void logStart(long epoch, long offset) {
+        logStart = offset;
+        logStartEpoch = epoch;
+    }
+
+    /** 0 while this incarnation has not told. */
+    long logStart() {
+        return logStartEpoch == brokerEpoch ? logStart : 0;
+    }
+
+    void progress(long end, long flushedOffset, long leaderEnd, Durability durability, long now) {
+        logEnd = end;
+        flushed = Math.min(flushedOffset, end);
+        long durableOffset = durableOffset(durability);
+        if (durableOffset >= leaderEnd) {
+            caughtUp(leaderEnd, now);
+        } else if (durableOffset >= markEnd) {
+            caughtUpAt = markAt;
+            markEnd = leaderEnd;
+            markAt = now;
+        }
+    }
+
+    /** The leader's log grew from {@code oldEnd}: until now this follower may have had it all. */
+    void leaderAppended(long oldEnd, long newEnd, Durability durability, long now) {
+        if (durableOffset(durability) >= oldEnd) {
+            caughtUp(newEnd, now);
+        }
+    }
+
+    private void caughtUp(long leaderEnd, long now) {
+        caughtUpAt = now;
+        markEnd = leaderEnd;
+        markAt = now;
+    }
+
+    boolean isLagging(long leaderEnd, ReplicationPolicy rules, long now) {
+        return durableOffset(rules.durability()) < leaderEnd && now - caughtUpAt > rules.lagMaxNanos();
+    }
+
+    boolean joining() {
+        return joining;
+    }
+
+    /** The watermark waits for it from now on, unless it has waited in vain before. */
+    void join(long now, ReplicationPolicy rules) {
+        if (!joining && now - joiningSince > 2 * rules.joinTimeoutNanos()) {
+            joining = true;
+            joiningSince = now;
+        }
+    }
+
+    void stopJoining() {
+        joining = false;
+    }
+
+    boolean hasJoinTimedOut(long now, ReplicationPolicy rules) {
+        return joining && now - joiningSince > rules.joinTimeoutNanos();
+    }
+
+    void resetJoinBackoff(long now, ReplicationPolicy rules) {
+        joiningSince = now - 3 * rules.joinTimeoutNanos();
+    }
+}

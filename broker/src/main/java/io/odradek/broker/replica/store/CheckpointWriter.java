@@ -1,0 +1,227 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.CleanShutdownMarker;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes down what is known of the logs, in one writing at a time: what changes meanwhile is in the
+ * next. Confined to the control shard; the files are written on I/O threads.
+ */
+public final class CheckpointWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(CheckpointWriter.class);
+    private static final long DELAY_MIN_NANOS = 100_000_000;
+    private static final long DELAY_PER_REPLICA_NANOS = 500_000;
+
+    /** A name that the files of its directory have to forget first. */
+    private record PendingRemoval(LogDirectory directory, Partition partition, Runnable callback, Consumer<IOException> onFailure) {}
+
+    private final Disk disk;
+    private final LogDirectories directories;
+    private final LogDirAssignments assignments;
+    private final Shard control;
+    private final Executor io;
+    private final List<PendingRemoval> pendingRemovals = new ArrayList<>();
+    private final SequencedSet<Runnable> removals = new LinkedHashSet<>();
+    private boolean writing;
+    private boolean dirty;
+    private boolean closed;
+    private boolean writeScheduled;
+    private @Nullable Runnable finalWrite;
+
+    CheckpointWriter(Disk disk, LogDirectories directories, LogDirAssignments assignments, Shard control, Executor io) {
+        this.disk = disk;
+        this.directories = directories;
+        this.assignments = assignments;
+        this.control = control;
+        this.io = io;
+    }
+
+    /** Takes what shards say of their logs, and writes it down. */
+    public void update(List<LogCheckpoint> checkpoints) {
+        if (closed) {
+            return;
+        }
+        apply(checkpoints);
+        write();
+    }
+
+    private void apply(List<LogCheckpoint> checkpoints) {
+        for (LogCheckpoint checkpoint : checkpoints) {
+            Partition partition = new Partition(checkpoint.topic(), checkpoint.partition());
+            @Nullable LogDirectory directory = assignments.of(partition);
+            if (directory != null) {
+                directory.update(partition, checkpoint);
+                dirty = true;
+            }
+        }
+    }
+
+    /** Checkpoints a new replica soon: only that tells a lost partition directory from one that a crash kept from being created. */
+    void created(LogDirectory directory, Partition partition) {
+        directory.created(partition);
+        writeSoon(directory);
+    }
+
+    /**
+     * Runs {@code removal} once the files have forgotten the replica, or cannot be written. A crash in the opposite order would
+     * make a new partition of the same name look lost.
+     */
+    void beforeRemoval(LogDirectory directory, Partition partition, Runnable removal) {
+        removals.add(removal);
+        Runnable once = () -> {
+            if (removals.remove(removal)) {
+                removal.run();
+            }
+        };
+        remove(directory, partition, once, _ -> once.run());
+        if (closed) {
+            once.run();
+        }
+    }
+
+    private void writeSoon(LogDirectory directory) {
+        if (!writeScheduled) {
+            writeScheduled = true;
+            // A checkpoint costs in proportion to the replicas, so the delay does too.
+            Shard.Timer _ = control.schedule(
+                    () -> {
+                        writeScheduled = false;
+                        dirty = true;
+                        write();
+                    },
+                    Math.max(DELAY_MIN_NANOS, directory.replicaCount() * DELAY_PER_REPLICA_NANOS));
+        }
+    }
+
+    /** A replica has changed its directory. */
+    void moved(LogDirectory from, LogDirectory to, LogCheckpoint state) {
+        Partition partition = new Partition(state.topic(), state.partition());
+        from.remove(partition);
+        to.update(partition, state);
+        dirty = true;
+        write();
+    }
+
+    /**
+     * Forgets whatever partition had that name.
+     *
+     * @param callback run once the files have forgotten it, too
+     * @param onFailure told if they cannot be written
+     */
+    void remove(LogDirectory directory, Partition partition, Runnable callback, Consumer<IOException> onFailure) {
+        directory.remove(partition);
+        if (directory.hasStaleCheckpoint(partition)) {
+            pendingRemovals.add(new PendingRemoval(directory, partition, callback, onFailure));
+            dirty = true;
+            write();
+        } else {
+            callback.run();
+        }
+    }
+
+    private void write() {
+        if (!dirty || writing || closed) {
+            return;
+        }
+        dirty = false;
+        writing = true;
+        Map<LogDirectory, LogDirectory.CheckpointWrite> files = files();
+        io.execute(() -> {
+            Map<LogDirectory, IOException> failures = new HashMap<>();
+            files.forEach((directory, file) -> {
+                try {
+                    file.run();
+                } catch (IOException e) {
+                    failures.put(directory, e);
+                    LOG.warn("Cannot write checkpoints; the next will be tried.", e);
+                    directories.check(directory, e);
+                }
+            });
+            control.execute(() -> onWritten(files, failures));
+        });
+    }
+
+    private Map<LogDirectory, LogDirectory.CheckpointWrite> files() {
+        Map<LogDirectory, LogDirectory.CheckpointWrite> files = new LinkedHashMap<>();
+        directories.all().stream()
+                .filter(LogDirectory::isOnline)
+                .forEach(directory -> files.put(directory, directory.checkpoint()));
+        return files;
+    }
+
+    private void onWritten(Map<LogDirectory, LogDirectory.CheckpointWrite> files, Map<LogDirectory, IOException> failures) {
+        writing = false;
+        if (finalWrite != null) {
+            finalWrite.run();
+            return;
+        }
+        files.forEach((directory, file) -> {
+            if (!failures.containsKey(directory)) {
+                file.onWritten();
+            }
+        });
+        List<PendingRemoval> waiting = List.copyOf(pendingRemovals);
+        pendingRemovals.clear();
+        for (PendingRemoval pending : waiting) {
+            @Nullable IOException cause = failures.get(pending.directory);
+            if (!pending.directory.isOnline()) {
+                pending.onFailure.accept(cause == null ? new IOException(pending.directory.path() + " is offline") : cause);
+            } else if (cause != null) {
+                pending.onFailure.accept(cause);
+            } else if (pending.directory.hasStaleCheckpoint(pending.partition)) {
+                pendingRemovals.add(pending);
+                dirty = true;
+            } else {
+                pending.callback.run();
+            }
+        }
+        write();
+    }
+
+    /**
+     * The last act of a clean shutdown, once every log is closed. Files are written one at a time,
+     * so it waits for the checkpoint that is under way.
+     */
+    public void close(List<LogCheckpoint> checkpoints, long brokerEpoch, Runnable callback) {
+        apply(checkpoints);
+        closed = true;
+        while (!removals.isEmpty()) {
+            removals.removeFirst().run();
+        }
+        if (writing) {
+            finalWrite = () -> writeFinal(brokerEpoch, callback);
+        } else {
+            writeFinal(brokerEpoch, callback);
+        }
+    }
+
+    private void writeFinal(long brokerEpoch, Runnable callback) {
+        Map<LogDirectory, LogDirectory.CheckpointWrite> files = files();
+        io.execute(() -> {
+            files.forEach((directory, file) -> {
+                try {
+                    file.run();
+                    CleanShutdownMarker.leave(disk, directory.path(), brokerEpoch);
+                } catch (IOException e) {
+                    LOG.warn("{} could not be closed cleanly.", directory, e);
+                }
+            });
+            callback.run();
+        });
+    }
+}

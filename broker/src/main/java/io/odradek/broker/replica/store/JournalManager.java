@@ -1,0 +1,94 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalConfig;
+import io.odradek.log.partition.FlushTask;
+import io.odradek.log.partition.JournalTicket;
+import io.odradek.log.partition.LogException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The journals of this broker's log directories. Thread-safe: which they are never changes. */
+public final class JournalManager {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalManager.class);
+
+    private final Disk disk;
+    private final LogDirectories directories;
+    private final RecoveredLogs recovered;
+    private final Executor io;
+    private final Map<Journal, JournalQueue> queues = new HashMap<>();
+
+    JournalManager(Disk disk, LogDirectories directories, RecoveredLogs recovered, Executor io) {
+        this.disk = disk;
+        this.directories = directories;
+        this.recovered = recovered;
+        this.io = io;
+        directories.all().forEach(each -> queues.put(each.journal(), new JournalQueue(each.journal(), io)));
+    }
+
+    /** Takes those into use that no log needs any more. Blocks; called when the start has opened the logs. */
+    public void activate(JournalConfig config) {
+        for (LogDirectory directory : directories.all()) {
+            Optional<Path> unopened = directory.partitionDir().entrySet().stream()
+                    .filter(log -> !recovered.isOpen(log.getKey()))
+                    .map(log -> log.getValue().path())
+                    .filter(log -> mayNeedJournal(directory, log))
+                    .findFirst();
+            if (unopened.isPresent()) {
+                LOG.warn(
+                        "{} is kept as it is, for {} could not be opened and may need records from it. Flushes in that"
+                                + " directory are slower until the broker starts with that partition open, or without it.",
+                        directory.journal(),
+                        unopened.get());
+            } else if (directory.isOnline()) {
+                activate(directory, config);
+            }
+        }
+    }
+
+    private boolean mayNeedJournal(LogDirectory directory, Path log) {
+        try {
+            return disk.exists(directory.path().resolve(Journal.NAME)) && JournalTicket.isIn(disk, log);
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    private void activate(LogDirectory directory, JournalConfig config) {
+        try {
+            directory.journal().begin(config.of(directory.id()), io, e -> directories.fail(directory, e));
+        } catch (IOException e) {
+            LOG.warn("Flushes in {} go without a journal, and are slower: {}", directory, LogException.reason(e));
+            directories.check(directory, e);
+        }
+    }
+
+    /** See {@link JournalQueue#flush}. */
+    public void flush(Journal journal, List<FlushTask> tasks, Runnable done) {
+        Objects.requireNonNull(queues.get(journal)).flush(tasks, done);
+    }
+
+    /**
+     * Blocks; called when the logs are closed.
+     *
+     * @param clean whether their own files have everything
+     */
+    public void close(boolean clean) {
+        for (LogDirectory directory : directories.all()) {
+            try {
+                directory.journal().close(clean);
+            } catch (IOException e) {
+                LOG.warn("Closing {} failed.", directory.journal(), e);
+            }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.broker.config.ConfiguredLogDirs;
+import io.odradek.log.dir.ReplicaSwap;
+import io.odradek.log.io.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks through the log directories at a start, and ends what a crash interrupted there. */
+public final class LogDirScanner {
+    private static final Logger LOG = LoggerFactory.getLogger(LogDirScanner.class);
+
+    private LogDirScanner() {}
+
+    /**
+     * Blocks; called before anything else uses the directories.
+     *
+     * @param dirs one that cannot be read is left out, while there are others
+     */
+    public static List<LogDirectory> scan(Disk disk, ConfiguredLogDirs dirs) throws IOException {
+        recoverSwaps(disk, dirs);
+        List<LogDirectory> directories = new ArrayList<>();
+        @Nullable IOException failure = null;
+        for (Map.Entry<Path, UUID> dir : dirs.usable().entrySet()) {
+            try {
+                directories.add(LogDirectory.scan(disk, dir.getKey(), dir.getValue()));
+            } catch (IOException e) {
+                if (dirs.metadataDir().filter(dir.getKey()::equals).isPresent()) {
+                    throw e;
+                }
+                failure = e;
+                LOG.error(
+                        "The log directory {} cannot be read and is offline, with whatever is in it: {}. Check the disk and restart the broker.",
+                        dir.getKey(),
+                        e.getMessage());
+            }
+        }
+        if (directories.isEmpty() && failure != null) {
+            throw failure;
+        }
+        return directories;
+    }
+
+    /** Looks at each by itself first: one that cannot be read must not be in the way of others. */
+    private static void recoverSwaps(Disk disk, ConfiguredLogDirs dirs) {
+        List<Path> readable = new ArrayList<>();
+        for (Path path : dirs.usable().keySet()) {
+            try {
+                disk.list(path);
+                readable.add(path);
+            } catch (IOException e) {
+                LOG.warn("Cannot look into {}: {}", path, e.getMessage());
+            }
+        }
+        try {
+            ReplicaSwap.recover(disk, readable);
+        } catch (IOException e) {
+            LOG.error("A move between log directories could not be ended; the next start tries again.", e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Closes logs side by side: each waits for the disk several times. Stateless. */
+public final class ParallelLogCloser {
+    private static final Logger LOG = LoggerFactory.getLogger(ParallelLogCloser.class);
+
+    private ParallelLogCloser() {}
+
+    /**
+     * Closes every one, whatever becomes of the others.
+     *
+     * @param clean whether they are flushed first
+     * @return once all are closed: whether everything in them is on the disk
+     */
+    public static CompletableFuture<Boolean> closeAll(Stream<PartitionLog> logs, boolean clean, Executor io) {
+        List<CompletableFuture<Boolean>> closing = logs.map(
+                        log -> CompletableFuture.supplyAsync(() -> close(log, clean), io))
+                .toList();
+        return CompletableFuture.allOf(closing.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> clean && closing.stream().allMatch(CompletableFuture::join));
+    }
+
+    private static boolean close(PartitionLog log, boolean clean) {
+        try {
+            log.close(clean);
+            return true;
+        } catch (LogException e) {
+            LOG.warn("Closing {} failed; the next start recovers it.", log, e);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.broker.metadata.ServedOffsetStore;
+import io.odradek.broker.replica.rules.Durability;
+import io.odradek.log.dir.ServedOffset;
+import io.odradek.log.io.Disk;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps each log directory's {@link ServedOffset}. Confined to the control shard. */
+public final class ServedOffsetWriter implements ServedOffsetStore {
+    private static final Logger LOG = LoggerFactory.getLogger(ServedOffsetWriter.class);
+
+    private final Disk disk;
+    private final LogDirectories directories;
+    private final Shard control;
+    private final Executor io;
+    private final Durability durability;
+    private boolean outdated;
+    private final List<String> foundHistories;
+    private volatile String history = "";
+
+    /** Blocks. */
+    public ServedOffsetWriter(Disk disk, LogDirectories directories, Shard control, Executor io, Durability durability) {
+        this.durability = durability;
+        this.disk = disk;
+        this.directories = directories;
+        this.control = control;
+        this.io = io;
+        this.foundHistories = HistoryFile.ofPartitionsIn(disk, directories.all());
+    }
+
+    @Override
+    public List<String> histories() {
+        return history.isEmpty() ? foundHistories : List.of(history);
+    }
+
+    @Override
+    public void setHistory(String accepted) {
+        history = accepted;
+    }
+
+    /** Some directory has taken records. */
+    public void markOutdated() {
+        outdated = true;
+    }
+
+    @Override
+    public boolean hasNewRecords() {
+        return outdated;
+    }
+
+    @Override
+    public void persist(long metadataOffset, Consumer<Boolean> done) {
+        outdated = false;
+        List<LogDirectory> online =
+                directories.all().stream().filter(LogDirectory::isOnline).toList();
+        io.execute(() -> {
+            boolean all = write(online, metadataOffset);
+            control.execute(() -> {
+                outdated |= !all;
+                done.accept(all);
+            });
+        });
+    }
+
+    private boolean write(List<LogDirectory> online, long metadataOffset) {
+        boolean all = true;
+        for (LogDirectory directory : online) {
+            try {
+                // Only now: the registration has reported what the previous policy may have lost.
+                directory.markFlushPolicy(durability);
+                if (!history.isEmpty()) {
+                    HistoryFile.update(disk, directory.path(), history);
+                }
+                ServedOffset.write(disk, directory.path(), metadataOffset);
+            } catch (IOException e) {
+                all = false;
+                LOG.warn("{} cannot remember that it serves, which is tried again: {}", directory, e.getMessage());
+                directories.check(directory, e);
+            }
+        }
+        return all;
+    }
+}

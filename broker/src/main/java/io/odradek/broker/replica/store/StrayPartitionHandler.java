@@ -1,0 +1,104 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.Uuids;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.shard.Shard;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the start found in the log directories that is no partition of this broker. Confined to the
+ * control shard; directories are renamed on I/O threads.
+ */
+final class StrayPartitionHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(StrayPartitionHandler.class);
+
+    private final LogDirectories directories;
+    private final PartitionDirOperations partitions;
+    private final LogDirAssignments assignments;
+    private final RecoveredLogs recovered;
+    private final CheckpointWriter checkpoints;
+    private final PartitionTaskSerializer serializer;
+    private final Shard control;
+    private final Executor io;
+
+    StrayPartitionHandler(
+            LogDirectories directories,
+            PartitionDirOperations partitions,
+            LogDirAssignments assignments,
+            RecoveredLogs recovered,
+            CheckpointWriter checkpoints,
+            PartitionTaskSerializer serializer,
+            Shard control,
+            Executor io) {
+        this.directories = directories;
+        this.partitions = partitions;
+        this.assignments = assignments;
+        this.recovered = recovered;
+        this.checkpoints = checkpoints;
+        this.serializer = serializer;
+        this.control = control;
+        this.io = io;
+    }
+
+    /** Sets aside what no metadata explains; nothing of it is deleted. */
+    void renameStrays(ClusterImage image, int brokerId) {
+        assignments.resolveDuplicates(
+                (partition, directory) -> Optional.ofNullable(directory.partitionDir().get(partition))
+                        .filter(found -> isAssignedHere(image, brokerId, partition, found.topicId()))
+                        .isPresent(),
+                partition -> image.topic(partition.topic())
+                        .flatMap(t -> image.partition(t.id(), partition.partition()))
+                        .map(p -> p.directory(brokerId))
+                        .orElse(PartitionImage.UNASSIGNED));
+        for (LogDirectory directory : directories.all()) {
+            new LinkedHashMap<>(directory.partitionDir()).forEach((partition, found) -> {
+                if (assignments.of(partition) == directory && isAssignedHere(image, brokerId, partition, found.topicId())) {
+                    return;
+                }
+                if (found.readable()) {
+                    renameStrays(directory, partition, found);
+                } else {
+                    LOG.warn("{} may not be read and is left alone, for it may be" + " anybody's.", found.path());
+                }
+            });
+        }
+    }
+
+    private static boolean isAssignedHere(ClusterImage image, int brokerId, Partition partition, Optional<UUID> topicId) {
+        Optional<UUID> id =
+                topicId.isPresent() ? topicId : image.topic(partition.topic()).map(t -> t.id());
+        return id.isPresent()
+                && image.topic(id.get())
+                        .filter(t -> t.name().equals(partition.topic()))
+                        .isPresent()
+                && image.partition(id.get(), partition.partition())
+                        .filter((PartitionImage p) -> p.isReplica(brokerId))
+                        .isPresent();
+    }
+
+    private void renameStrays(LogDirectory directory, Partition partition, PartitionDirScan.PartitionDir partitionDir) {
+        serializer.submit(partition, () -> {
+            boolean chosen = assignments.remove(partition, directory);
+            if (chosen) {
+                recovered.close(partition);
+            }
+            checkpoints.beforeRemoval(
+                    directory,
+                    partition,
+                    () -> io.execute(() -> {
+                        if (directory.isOnline()) {
+                            partitions.renameAsStray(
+                                    directory, partitionDir.path(), partitionDir.topicId().orElse(Uuids.ZERO));
+                        }
+                        control.execute(() -> serializer.finished(partition));
+                    }));
+        });
+    }
+}

@@ -1,0 +1,118 @@
+package io.odradek.broker.tls;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.crypto.Cipher;
+import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/** PEM as people keep it: with text around it, in one line of a configuration, with any line ends. */
+final class PemParser {
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\\s]++)-----END [A-Z ]+-----");
+
+    private static final String CERTIFICATE = "CERTIFICATE";
+
+    /** The only format in which the JDK reads keys, plain or encrypted. */
+    private static final String KEY = "PRIVATE KEY";
+
+    static final String WRONG_PASSWORD = "its password is wrong";
+
+    private static final String ENCRYPTED = "ENCRYPTED ";
+
+    /** The format does not say in a word which it is. */
+    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA", "RSASSA-PSS");
+
+    private record Block(boolean encrypted, String base64) {
+        byte[] bytes() throws TlsException {
+            try {
+                return Base64.getMimeDecoder().decode(base64);
+            } catch (IllegalArgumentException e) {
+                throw new TlsException("a part of it is missing", e);
+            }
+        }
+    }
+
+    private PemParser() {}
+
+    /** Those in {@code text}, the first one first. */
+    static List<X509Certificate> certificates(byte[] text) throws TlsException, GeneralSecurityException {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        List<X509Certificate> all = new ArrayList<>();
+        for (Block block : blocks(text, CERTIFICATE)) {
+            all.add((X509Certificate) factory.generateCertificate(KeyStoreSource.stream(block.bytes())));
+        }
+        return all;
+    }
+
+    /**
+     * The private key in {@code text}.
+     *
+     * @param password where the key is encrypted
+     */
+    static PrivateKey key(byte[] text, String password) throws GeneralSecurityException, IOException {
+        Block block = blocks(text, KEY).getFirst();
+        PKCS8EncodedKeySpec plain =
+                block.encrypted ? decrypted(block.bytes(), password) : new PKCS8EncodedKeySpec(block.bytes());
+        for (String algorithm : ALGORITHMS) {
+            try {
+                return KeyFactory.getInstance(algorithm).generatePrivate(plain);
+            } catch (InvalidKeySpecException e) {
+                // Then it is of another kind.
+            }
+        }
+        throw new TlsException("its private key is of none of the kinds " + ALGORITHMS);
+    }
+
+    private static PKCS8EncodedKeySpec decrypted(byte[] bytes, String password)
+            throws GeneralSecurityException, IOException {
+        if (password.isEmpty()) {
+            throw new TlsException("its private key is encrypted: set ssl.key.password");
+        }
+        EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
+        PBEKeySpec secret = new PBEKeySpec(password.toCharArray());
+        try {
+            Cipher cipher = Cipher.getInstance(info.getAlgName());
+            cipher.init(
+                    Cipher.DECRYPT_MODE,
+                    SecretKeyFactory.getInstance(info.getAlgName()).generateSecret(secret),
+                    info.getAlgParameters());
+            return info.getKeySpec(cipher);
+        } catch (InvalidKeySpecException e) {
+            throw new TlsException(WRONG_PASSWORD);
+        } finally {
+            secret.clearPassword();
+        }
+    }
+
+    private static List<Block> blocks(byte[] text, String kind) throws TlsException {
+        List<Block> all = new ArrayList<>();
+        Matcher found = BLOCK.matcher(new String(text, StandardCharsets.ISO_8859_1));
+        while (found.find()) {
+            String name = found.group(1);
+            if (name.equals(kind) || name.equals(ENCRYPTED + kind)) {
+                all.add(new Block(name.startsWith(ENCRYPTED), found.group(2)));
+            } else if (name.endsWith(kind)) {
+                throw new TlsException(
+                        "its private key is in the old format PKCS#1; openssl pkcs8 -topk8 -nocrypt writes it anew");
+            }
+        }
+        if (all.isEmpty()) {
+            throw new TlsException("there is no -----BEGIN %s----- in it".formatted(kind));
+        }
+        return all;
+    }
+}

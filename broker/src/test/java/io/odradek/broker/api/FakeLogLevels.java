@@ -1,0 +1,25 @@
+package io.odradek.broker.api;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Two loggers, of which the root stays as it is. */
+final class FakeLogLevels implements LogLevels {
+    private final Map<String, String> levels = new TreeMap<>(Map.of("root", "INFO", "a.B", "WARN"));
+
+    @Override
+    public Map<String, String> all() {
+        return levels;
+    }
+
+    @Override
+    public Optional<String> validate(String logger, String level) {
+        return logger.equals("a.B") ? Optional.empty() : Optional.of(logger + " stays.");
+    }
+
+    @Override
+    public void set(String logger, String level) {
+        levels.put(logger, level);
+    }
+}

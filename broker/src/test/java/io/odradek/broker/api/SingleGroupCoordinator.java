@@ -1,0 +1,59 @@
+package io.odradek.broker.api;
+
+import io.odradek.broker.coordinator.group.GroupCoordinator;
+import io.odradek.broker.coordinator.group.shared.GroupSettings;
+import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.JoinGroupRequest;
+import io.odradek.wire.message.JoinGroupResponse;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** All groups in one coordinator, which answers at once. */
+final class SingleGroupCoordinator extends SingleStateMachineCoordinators<GroupCoordinator> {
+    SingleGroupCoordinator(ClusterImage image) {
+        super(machine(), image);
+    }
+
+    private static GroupCoordinator machine() {
+        return new GroupCoordinator(
+                new GroupSettings(
+                        GroupSettings.Classic.DEFAULTS,
+                        GroupSettings.Consumer.DEFAULTS,
+                        GroupSettings.Offsets.DEFAULTS),
+                new SplittableRandom(1));
+    }
+
+    /** A member without an end to its patience. */
+    void join(String groupId) {
+        JoinGroupRequest request = JoinGroupRequest.builder()
+                .groupId(groupId)
+                .sessionTimeoutMs(1_800_000)
+                .rebalanceTimeoutMs(1_800_000)
+                .groupInstanceId("i")
+                .protocolType("consumer")
+                .protocols(List.of(GroupRequestSamples.protocol()))
+                .build();
+        machine.joinGroup(
+                new RequestOrigin((short) 5, "c", "/h"),
+                request,
+                new ReplyTo<>() {
+                    @Override
+                    public void send(JoinGroupResponse response) {
+                        if (response.errorCode() != ErrorCode.NONE.code()) {
+                            throw new AssertionError(response);
+                        }
+                    }
+
+                    @Override
+                    public void fail(ErrorCode error) {
+                        throw new AssertionError(error);
+                    }
+                },
+                now(),
+                out);
+        elapseMs(10_000);
+    }
+}

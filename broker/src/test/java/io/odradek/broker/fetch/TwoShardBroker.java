@@ -1,0 +1,270 @@
+package io.odradek.broker.fetch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.ConfiguredLogDirs;
+import io.odradek.broker.metadata.FakeTransport;
+import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.replica.HostLimits;
+import io.odradek.broker.replica.PartitionShards;
+import io.odradek.broker.replica.ReplicaContext;
+import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.broker.replica.ReplicaSettings;
+import io.odradek.broker.replica.partition.ShardAppendRequest;
+import io.odradek.broker.replica.partition.DeleteRecordsSink;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.ManualShard;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.io.SimDisk;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePVector;
+
+/**
+ * A broker's partitions on two shards that run when the test says so, in virtual time and on a disk
+ * in memory. It is number 1 and leads all of them.
+ */
+final class TwoShardBroker {
+    static final int FOLLOWER = 2;
+    static final int LEADER_EPOCH = 3;
+    static final int PARTITIONS = 8;
+    private static final Path LOGS = Path.of("/logs");
+    private static final int ITERATIONS = 20;
+
+    private final ManualShard local = new ManualShard();
+    private final ManualShard remote = new ManualShard();
+    private final PartitionShards shards = new PartitionShards(List.of(local, remote));
+    private final MetadataView view = new MetadataView();
+    private final UUID incarnation = new UUID(1, 1);
+    private final ReplicaManager service;
+    private final FetchSessionCache sessions;
+    private final SimDisk disk = new SimDisk(new SplittableRandom(1));
+    private int partitionEpoch;
+    private boolean onIoThread;
+
+    /** What waits for the disk while that is stuck; null while it is not. */
+    private @Nullable List<Runnable> blockedIo;
+
+    TwoShardBroker() throws IOException {
+        disk.onColdRead(file -> assertTrue(onIoThread, () -> "a shard waits for " + file));
+        disk.createDirectories(LOGS);
+        BrokerConfig config = BrokerConfig.of(Map.of("log.flush.policy", "page-cache"));
+        var context = new ReplicaContext(
+                disk,
+                shards,
+                local,
+                this::io,
+                new FakeTransport(),
+                (host, _, _, _) -> {
+                    throw new AssertionError("a leader connects to " + host);
+                },
+                reason -> {
+                    throw new AssertionError(reason);
+                });
+        service = ReplicaManager.start(
+                context,
+                ConfiguredLogDirs.of(LOGS, new UUID(1, 2)),
+                ReplicaSettings.of(config, 1, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30)),
+                TopicConfigs.ofBroker(config.given(), 1));
+        view.addListener(service);
+        sessions = new FetchSessionCache(0, service, view, new SplittableRandom(2), this::io, 100, 1 << 20);
+        publish(List.of());
+    }
+
+    private void io(Runnable task) {
+        if (blockedIo != null) {
+            blockedIo.add(task);
+            return;
+        }
+        local.execute(() -> {
+            onIoThread = true;
+            task.run();
+            onIoThread = false;
+        });
+    }
+
+    /** How often partitions were read for fetches. */
+    long fetchCount() {
+        return service.replicas(0)
+                .traffic()
+                .totals()
+                .plus(service.replicas(1).traffic().totals())
+                .fetches();
+    }
+
+    /** Time passes, and the page cache forgets everything. */
+    void dropPageCache() {
+        advanceMs(5_000);
+        disk.dropCaches();
+    }
+
+    /** I/O threads do nothing until {@link #unblockDisk}. */
+    void blockDisk() {
+        blockedIo = new ArrayList<>();
+    }
+
+    void unblockDisk() {
+        List<Runnable> blocked = Objects.requireNonNull(blockedIo);
+        blockedIo = null;
+        blocked.forEach(this::io);
+        run();
+    }
+
+    /** The sessions of the first shard. */
+    FetchSessionCache sessions() {
+        return sessions;
+    }
+
+    static UUID id(String topic) {
+        return UUID.nameUUIDFromBytes(topic.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Makes these the cluster's topics.
+     *
+     * @param replicas of each partition; all are in sync
+     */
+    void topics(List<Integer> replicas, String... names) {
+        publish(records(replicas, replicas, names));
+    }
+
+    /** Makes this the cluster's topic: the follower is not in sync, and what is sent to it is throttled. */
+    void throttledTopic(String name, long bytesPerSecond) {
+        List<MetadataRecord> records = records(List.of(1, FOLLOWER), List.of(1), name);
+        records.add(ImageRecords.config(ConfigResource.topic(name), "leader.replication.throttled.replicas", "*"));
+        records.add(ImageRecords.config(
+                ConfigResource.broker(1), "leader.replication.throttled.rate", Long.toString(bytesPerSecond)));
+        publish(records);
+    }
+
+    /** Makes this the cluster's topic, with one replica and one config. */
+    void configuredTopic(String name, String key, String value) {
+        List<MetadataRecord> records = records(List.of(1), List.of(1), name);
+        records.add(ImageRecords.config(ConfigResource.topic(name), key, value));
+        publish(records);
+    }
+
+    private List<MetadataRecord> records(List<Integer> replicas, List<Integer> isr, String... names) {
+        partitionEpoch++;
+        List<MetadataRecord> records = new ArrayList<>();
+        for (String name : names) {
+            List<PartitionImage> partitions = new ArrayList<>();
+            for (int i = 0; i < PARTITIONS; i++) {
+                partitions.add(new PartitionImage(
+                        i,
+                        replicas,
+                        isr,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        1,
+                        LEADER_EPOCH,
+                        partitionEpoch,
+                        false));
+            }
+            records.addAll(ImageRecords.topic(new TopicImage(id(name), name, TreePVector.from(partitions))));
+        }
+        return records;
+    }
+
+    private void publish(List<MetadataRecord> topics) {
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(ImageRecords.broker(broker(1, incarnation)));
+        records.add(ImageRecords.broker(broker(FOLLOWER, new UUID(2, 1))));
+        records.addAll(topics);
+        view.publish(ImageDelta.between(view.current(), ClusterImage.EMPTY.apply(10, 1, records)));
+        run();
+    }
+
+    private static BrokerImage broker(int id, UUID incarnation) {
+        return new BrokerImage(id, epoch(id), incarnation, List.of(), "", false, false, List.of());
+    }
+
+    static long epoch(int broker) {
+        return 100L + broker;
+    }
+
+    /** The nth partition of {@code topic} on the sessions' own shard, or on the other one. */
+    int partition(String topic, boolean onOwnShard, int nth) {
+        int left = nth;
+        for (int i = 0; i < PARTITIONS; i++) {
+            if ((shards.indexOf(id(topic), i) == 0) == onOwnShard && left-- == 0) {
+                return i;
+            }
+        }
+        throw new AssertionError("too few partitions");
+    }
+
+    /** Writes a batch of one record, and returns its size. */
+    int append(String topic, int partition) {
+        int bytes = appendOnly(topic, partition);
+        run();
+        return bytes;
+    }
+
+    /** The same, once its shard runs. */
+    int appendOnly(String topic, int partition) {
+        return appendOnly(topic, partition, 10);
+    }
+
+    int appendOnly(String topic, int partition, int valueBytes) {
+        BatchBuilder builder = new BatchBuilder();
+        builder.add(1000, null, ByteBuffer.allocate(valueBytes));
+        ByteBuffer records = builder.build();
+        int bytes = records.remaining();
+        ShardAppendRequest batch =
+                new ShardAppendRequest((_, response) -> assertEquals(ErrorCode.NONE, response.error()), (short) 1, 1_000_000_000);
+        batch.add(0, new PartitionKey(id(topic), partition), records);
+        int owner = shards.indexOf(id(topic), partition);
+        shards.shard(owner).execute(() -> service.replicas(owner).append(batch));
+        return bytes;
+    }
+
+    void deleteRecords(String topic, int partition, long before) {
+        int owner = shards.indexOf(id(topic), partition);
+        var key = new PartitionKey(id(topic), partition);
+        DeleteRecordsSink confirmed = (_, error, _) -> assertEquals(ErrorCode.NONE, error);
+        shards.shard(owner).execute(() -> service.replicas(owner).deleteRecords(key, before, 0, confirmed));
+        run();
+    }
+
+    /** Everything that can happen now does. */
+    void run() {
+        for (int i = 0; i < ITERATIONS; i++) {
+            local.run();
+            remote.run();
+        }
+    }
+
+    /** The sessions' own shard does all it can without the other one. */
+    void runOwnShard() {
+        local.run();
+    }
+
+    void advanceMs(long ms) {
+        local.advanceMs(ms);
+        remote.advanceMs(ms);
+        run();
+    }
+}

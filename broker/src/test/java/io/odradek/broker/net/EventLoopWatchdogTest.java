@@ -1,0 +1,82 @@
+package io.odradek.broker.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The loops are real, and so is what holds them up. */
+final class EventLoopWatchdogTest {
+    private final Shards shards = new Shards(2);
+    private final EventLoopWatchdog watch = new EventLoopWatchdog(shards.iterations());
+
+    @AfterEach
+    void close() {
+        watch.close();
+        shards.close();
+    }
+
+    @Test
+    void blockedIterationIsCountedOnceWhileStillRunning() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            var shard = i < 2 ? shards.shard(i) : shards.control();
+            CountDownLatch release = new CountDownLatch(1);
+            shard.execute(() -> awaitQuietly(release));
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+            while (watch.longIterations() == i && System.nanoTime() < deadline) {
+                Thread.sleep(10);
+            }
+            assertEquals(i + 1, watch.longIterations());
+            Thread.sleep(300);
+            release.countDown();
+            CompletableFuture.runAsync(() -> {}, shard::execute).get(10, TimeUnit.SECONDS);
+            assertEquals(i + 1, watch.longIterations(), "the same turn was counted again");
+        }
+    }
+
+    @Test
+    void idleLoopsAndShortIterationsAreNotReported() throws Exception {
+        // Where the computer itself stood still, a small turn was a long one: another try.
+        for (int i = 0; i < 20; i++) {
+            long before = watch.longIterations();
+            if (longestOfManyMs() < 100) {
+                assertEquals(before, watch.longIterations());
+                return;
+            }
+        }
+        throw new AssertionError("no turn of 5 ms was done in 100 ms");
+    }
+
+    /** Works in small turns for as long as it takes to be noticed. */
+    private long longestOfManyMs() throws Exception {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(700);
+        long longest = 0;
+        while (System.nanoTime() < end) {
+            long begun = System.nanoTime();
+            CompletableFuture.runAsync(() -> sleep(5), shards.shard(0)::execute).get(10, TimeUnit.SECONDS);
+            longest = Math.max(longest, System.nanoTime() - begun);
+            Thread.sleep(1);
+        }
+        return TimeUnit.NANOSECONDS.toMillis(longest);
+    }
+
+    private static void awaitQuietly(CountDownLatch latch) {
+        try {
+            assertTrue(latch.await(30, TimeUnit.SECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void sleep(long ms) {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

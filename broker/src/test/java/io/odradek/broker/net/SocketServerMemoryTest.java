@@ -1,0 +1,355 @@
+package io.odradek.broker.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.Unpooled;
+import io.odradek.broker.support.RawKafkaClient;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.codec.RecordData;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.HeartbeatRequest;
+import io.odradek.wire.message.HeartbeatResponse;
+import io.odradek.wire.message.ProduceRequest;
+import io.odradek.wire.message.ProduceResponse;
+import io.odradek.wire.message.SyncGroupRequest;
+import io.odradek.wire.message.SyncGroupResponse;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What requests and answers may take of a node's memory, and that nobody waits for it in a ring.
+ */
+@Timeout(60)
+final class SocketServerMemoryTest {
+    private static final int RECORD_BYTES = 1000;
+
+    private final Shards shards = new Shards(2);
+    private final BlockingQueue<ParkedRequest> parkedRequests = new LinkedBlockingQueue<>();
+    private SocketServer port = new SocketServer(shards, settings(1), new NetworkMetrics());
+
+    /** What a handler was given. */
+    private record ParkedRequest(Request request, Responder responder) {}
+
+    @AfterEach
+    void close() {
+        port.close();
+        shards.close();
+    }
+
+    private static SocketServerSettings settings(long requestBytesMax) {
+        return new SocketServerSettings(100 << 20, 1000, requestBytesMax, -1, -1, 50, 100, 100, -1);
+    }
+
+    private int open(long requestBytesMax, long directBytes, ApiHandler<?>... handlers) throws Exception {
+        port = new SocketServer(shards, settings(requestBytesMax), new NetworkMetrics(), directBytes);
+        return port.open("PLAINTEXT", "127.0.0.1", 0, new HandlerRegistry(List.of(handlers)))
+                .port();
+    }
+
+    /** Leaves the rest to the test. */
+    private <Q extends Request> TestHandler<Q> parking(ApiKey key) {
+        return new TestHandler<>(key, (request, responder) -> parkedRequests.add(new ParkedRequest(request, responder)));
+    }
+
+    private ParkedRequest next() throws InterruptedException {
+        return Objects.requireNonNull(parkedRequests.poll(20, TimeUnit.SECONDS), "nothing was asked");
+    }
+
+    private static ProduceRequest produce(int bytes) {
+        return new ProduceRequest(
+                null,
+                (short) -1,
+                1000,
+                List.of(new ProduceRequest.TopicProduceData(
+                        "spool",
+                        new java.util.UUID(0, 0),
+                        List.of(new ProduceRequest.PartitionProduceData(
+                                0, new ByteRecords(ByteBuffer.allocate(bytes)))))));
+    }
+
+    private static int bytes(Request produce) {
+        return Objects.requireNonNull(((ProduceRequest) produce)
+                        .topicData()
+                        .getFirst()
+                        .partitionData()
+                        .getFirst()
+                        .records())
+                .sizeInBytes();
+    }
+
+    private static void eventually(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() < deadline, "it did not come so far in 20 seconds");
+            Thread.onSpinWait();
+        }
+    }
+
+    /**
+     * The ring that stops a cluster: producers hold all memory until followers have their records,
+     * and followers wait for memory to ask for them. It has two links, and both are missing.
+     */
+    @Test
+    void producersAndFollowersCannotDeadlockOnMemory() throws Exception {
+        TestHandler<ProduceRequest> produce = parking(ApiKey.PRODUCE);
+        TestHandler<HeartbeatRequest> heartbeat = new TestHandler<>(
+                ApiKey.HEARTBEAT, (_, r) -> r.reply(HeartbeatResponse.builder().build()));
+        int listenerPort = open(RECORD_BYTES, 64 << 20, produce, heartbeat);
+        try (RawKafkaClient first = new RawKafkaClient(listenerPort);
+                RawKafkaClient second = new RawKafkaClient(listenerPort);
+                RawKafkaClient follower = new RawKafkaClient(listenerPort)) {
+            first.send(produce(RECORD_BYTES), 9);
+            ParkedRequest one = next();
+            assertNotEquals(0, port.requestBytes());
+            second.send(produce(RECORD_BYTES), 9);
+            // Whoever brings no records does not wait for records.
+            follower.call(HeartbeatRequest.builder().groupId("g").build(), 3, HeartbeatResponse.class);
+            assertEquals(0, parkedRequests.size());
+            // Whose records are in the log holds nothing, though the answer needs the followers.
+            one.responder().recordsTaken();
+            ParkedRequest two = next();
+            two.responder().recordsTaken();
+            assertEquals(0, port.requestBytes());
+            one.responder().reply(new ProduceResponse(List.of(), 0, List.of()));
+            two.responder().reply(new ProduceResponse(List.of(), 0, List.of()));
+            first.receive();
+            second.receive();
+        }
+        assertEquals(0, port.requestBytes());
+    }
+
+    @Test
+    void aMemberThatWaitsForItsGroupHoldsNoMemoryAndLosesNothing() throws Exception {
+        TestHandler<SyncGroupRequest> sync = parking(ApiKey.SYNC_GROUP);
+        int listenerPort = open(RECORD_BYTES, 64 << 20, sync);
+        List<RawKafkaClient> members = new ArrayList<>();
+        try {
+            List<SyncGroupRequest> sent = new ArrayList<>();
+            List<ParkedRequest> parked = new ArrayList<>();
+            for (int i = 0; i < 5; i++) {
+                // Different each time: what one has let go of is overwritten by the next.
+                byte[] assignment = new byte[600_000];
+                new java.util.Random(i).nextBytes(assignment);
+                SyncGroupRequest request = SyncGroupRequest.builder()
+                        .groupId("g")
+                        .assignments(List.of(
+                                new SyncGroupRequest.SyncGroupRequestAssignment("me", ByteBuffer.wrap(assignment))))
+                        .build();
+                members.add(new RawKafkaClient(listenerPort));
+                members.getLast().send(request, 3);
+                sent.add(request);
+                parked.add(next());
+            }
+            assertEquals(0, port.requestBytes());
+            for (int i = 0; i < 5; i++) {
+                assertEquals(sent.get(i), parked.get(i).request());
+                parked.get(i).responder().reply(SyncGroupResponse.builder().build());
+                members.get(i).receive();
+            }
+        } finally {
+            for (RawKafkaClient member : members) {
+                member.close();
+            }
+        }
+    }
+
+    @Test
+    void memoryIsReleasedWhenClientsDisconnectMidRequest() throws Exception {
+        TestHandler<ProduceRequest> produce = parking(ApiKey.PRODUCE);
+        int listenerPort = open(RECORD_BYTES, 64 << 20, produce);
+        RawKafkaClient handled = new RawKafkaClient(listenerPort);
+        handled.send(produce(RECORD_BYTES), 9);
+        ParkedRequest one = next();
+        RawKafkaClient waiting = new RawKafkaClient(listenerPort);
+        waiting.send(produce(RECORD_BYTES), 9);
+        RawKafkaClient half = new RawKafkaClient(listenerPort);
+        byte[] frame = half.frame(produce(RECORD_BYTES), 9);
+        half.raw(java.util.Arrays.copyOf(frame, frame.length - 3));
+        handled.close();
+        waiting.close();
+        one.responder().noReply();
+        half.close();
+        try (RawKafkaClient last = new RawKafkaClient(listenerPort)) {
+            last.send(produce(1), 9);
+            ParkedRequest served = next();
+            // The port may learn only now that the clients before have left.
+            while (bytes(served.request()) != 1) {
+                served.responder().noReply();
+                served = next();
+            }
+            served.responder().noReply();
+        }
+        eventually(() -> port.requestBytes() == 0);
+    }
+
+    /** Three of them would otherwise hold all there is, until they are taken for gone. */
+    @ParameterizedTest
+    @ValueSource(ints = {20, 300_000})
+    void stalledClientsDoNotBlockOthers(int sent) throws Exception {
+        TestHandler<ProduceRequest> produce =
+                new TestHandler<>(ApiKey.PRODUCE, (_, r) -> r.reply(new ProduceResponse(List.of(), 0, List.of())));
+        int listenerPort = open(1 << 20, 64 << 20, produce);
+        List<RawKafkaClient> stalledClients = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            RawKafkaClient stalled = new RawKafkaClient(listenerPort);
+            stalledClients.add(stalled);
+            stalled.raw(java.util.Arrays.copyOf(stalled.frame(produce(1 << 20), 9), sent));
+        }
+        if (sent > RequestMemory.SMALL) {
+            eventually(() -> port.requestBytes() > 0);
+        }
+        try (RawKafkaClient client = new RawKafkaClient(listenerPort)) {
+            client.call(produce(1_000), 9, ProduceResponse.class);
+        }
+        for (RawKafkaClient stalled : stalledClients) {
+            stalled.close();
+        }
+        eventually(() -> port.requestBytes() == 0);
+    }
+
+    @Test
+    void requestLargerThanTheBudgetIsServedAndOneLargerThanMemoryIsRejected() throws Exception {
+        TestHandler<ProduceRequest> produce =
+                new TestHandler<>(ApiKey.PRODUCE, (_, r) -> r.reply(new ProduceResponse(List.of(), 0, List.of())));
+        int listenerPort = open(RECORD_BYTES, 1 << 20, produce);
+        try (RawKafkaClient client = new RawKafkaClient(listenerPort)) {
+            client.call(produce(400_000), 9, ProduceResponse.class);
+            client.raw(java.util.Arrays.copyOf(client.frame(produce(600_000), 9), 100));
+            assertTrue(client.isClosedByPeer());
+        }
+        assertEquals(0, port.requestBytes());
+    }
+
+    private static FetchResponse fetched(List<RecordData> records) {
+        return new FetchResponse(
+                0,
+                (short) 0,
+                0,
+                List.of(new FetchResponse.FetchableTopicResponse(
+                        "spool",
+                        new java.util.UUID(0, 0),
+                        records.stream()
+                                .map(data -> FetchResponse.PartitionData.builder()
+                                        .records(data)
+                                        .build())
+                                .toList())),
+                List.of());
+    }
+
+    /** Records as a file would have them. */
+    private static final class Slice implements OutboundRecords {
+        private final int bytes;
+        private final AtomicInteger copies;
+        private boolean released;
+
+        Slice(int bytes, AtomicInteger copies) {
+            this.bytes = bytes;
+            this.copies = copies;
+        }
+
+        @Override
+        public int sizeInBytes() {
+            return bytes;
+        }
+
+        @Override
+        public void copyTo(ByteBuffer target) {
+            target.position(target.position() + bytes);
+        }
+
+        @Override
+        public Object toMessage(IntPredicate reserveMemory) {
+            released = true;
+            copies.addAndGet(reserveMemory.test(bytes) ? 1 : 0);
+            return Unpooled.wrappedBuffer(new byte[bytes]);
+        }
+
+        @Override
+        public void drop() {
+            released = true;
+        }
+    }
+
+    private static final FetchRequest FETCH =
+            FetchRequest.builder().maxWaitMs(0).topics(List.of()).build();
+
+    /** A client would take the next answer for the rest of this one. */
+    @Test
+    void nothingIsSentAfterAPartiallyWrittenResponse() throws Exception {
+        Slice never = new Slice(10, new AtomicInteger());
+        OutboundRecords broken = new OutboundRecords() {
+            @Override
+            public int sizeInBytes() {
+                return 1000;
+            }
+
+            @Override
+            public void copyTo(ByteBuffer target) {}
+
+            @Override
+            public Object toMessage(IntPredicate reserveMemory) {
+                throw new OutOfMemoryError("as the test wants it");
+            }
+
+            @Override
+            public void drop() {}
+        };
+        AtomicInteger count = new AtomicInteger();
+        TestHandler<FetchRequest> fetch = new TestHandler<>(
+                ApiKey.FETCH,
+                (_, r) -> r.reply(fetched(
+                        count.incrementAndGet() == 1
+                                ? List.of(new Slice(10, new AtomicInteger()), broken, never)
+                                : List.of())));
+        int listenerPort = open(RECORD_BYTES, 64 << 20, fetch);
+        try (RawKafkaClient client = new RawKafkaClient(listenerPort)) {
+            byte[] one = client.frame(FETCH, 11);
+            byte[] two = client.frame(FETCH, 11);
+            byte[] both = java.util.Arrays.copyOf(one, one.length + two.length);
+            System.arraycopy(two, 0, both, one.length, two.length);
+            client.raw(both);
+            assertTrue(client.isClosedByPeer());
+        }
+        eventually(() -> never.released);
+    }
+
+    @Test
+    void copiesForSlowClientsAreBoundedAndEveryResponseArrives() throws Exception {
+        int bytes = 50_000;
+        int responses = 600;
+        AtomicInteger copies = new AtomicInteger();
+        TestHandler<FetchRequest> fetch =
+                new TestHandler<>(ApiKey.FETCH, (_, r) -> r.reply(fetched(List.of(new Slice(bytes, copies)))));
+        int listenerPort = open(RECORD_BYTES, 32L * bytes, fetch);
+        try (RawKafkaClient slow = new RawKafkaClient(listenerPort)) {
+            for (int i = 0; i < responses; i++) {
+                slow.send(FETCH, 11);
+            }
+            eventually(() -> port.responseBytes() > 0);
+            for (int i = 0; i < responses; i++) {
+                assertTrue(port.responseBytes() <= 4L * bytes, "copied " + port.responseBytes());
+                assertEquals(1, ((FetchResponse) slow.receive()).responses().size());
+            }
+            eventually(() -> port.responseBytes() == 0);
+        }
+        assertTrue(copies.get() > 0 && copies.get() < responses, "copied " + copies);
+    }
+}

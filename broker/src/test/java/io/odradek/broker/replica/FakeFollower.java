@@ -1,0 +1,63 @@
+package io.odradek.broker.replica;
+
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchRequest.FetchPartition;
+import io.odradek.wire.message.FetchRequest.FetchTopic;
+import io.odradek.wire.message.FetchResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Speaks to broker 1 in the name of broker 2, and writes there. */
+record FakeFollower(TestCluster cluster, UUID topic) {
+    void write(int partition) throws Exception {
+        try (WireClient client = new WireClient(cluster.broker(1).port())) {
+            client.write(topic, partition);
+        }
+    }
+
+    /**
+     * @param bytesMax 0 only to tell how far the follower has come
+     */
+    FetchPartition fetchPartition(int partition, long offset, int bytesMax) {
+        return FetchPartition.builder()
+                .partition(partition)
+                .currentLeaderEpoch(cluster.partition(topic, partition).leaderEpoch())
+                .fetchOffset(offset)
+                .lastFetchedEpoch(-1)
+                .logStartOffset(0)
+                .flushedOffset(offset)
+                .partitionMaxBytes(bytesMax)
+                .build();
+    }
+
+    FetchResponse fetch(WireClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
+            throws Exception {
+        return fetchAs(epoch(), follower, session, sessionEpoch, waitMs, partitions);
+    }
+
+    /** Of the registration that broker 2 has now. */
+    long epoch() {
+        return Objects.requireNonNull(cluster.image().brokers().get(2)).epoch();
+    }
+
+    FetchResponse fetchAs(
+            long epoch, WireClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
+            throws Exception {
+        return follower.call(
+                FetchRequest.builder()
+                        .replicaState(new FetchRequest.ReplicaState(2, epoch))
+                        .maxWaitMs(waitMs)
+                        .minBytes(1)
+                        .maxBytes(1 << 20)
+                        .sessionId(session)
+                        .sessionEpoch(sessionEpoch)
+                        .topics(
+                                partitions.length == 0
+                                        ? List.of()
+                                        : List.of(new FetchTopic("", topic, List.of(partitions))))
+                        .build(),
+                FetchRequest.MAX_VERSION,
+                FetchResponse.class);
+    }
+}

@@ -1,0 +1,121 @@
+package io.odradek.broker.replica;
+
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
+import io.odradek.log.io.NioDisk;
+import io.odradek.log.io.WrappedDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A real disk that is full, or stuck, when a test says so. A file is cold until it is read or written through it. */
+final class FaultInjectingDisk extends WrappedDisk {
+    private final AtomicInteger rejectedWrites = new AtomicInteger();
+    private volatile boolean full;
+    private volatile CountDownLatch syncing = new CountDownLatch(0);
+    private volatile CountDownLatch reading = new CountDownLatch(0);
+    private final Set<Path> cached = ConcurrentHashMap.newKeySet();
+    private final List<String> coldReaders = new CopyOnWriteArrayList<>();
+
+    FaultInjectingDisk() {
+        super(new NioDisk());
+    }
+
+    void setFull(boolean now) {
+        full = now;
+    }
+
+    /** Whoever syncs a file waits until what is returned is counted down. */
+    CountDownLatch holdSyncs() {
+        CountDownLatch latch = new CountDownLatch(1);
+        syncing = latch;
+        return latch;
+    }
+
+    /** Whoever reads a cold file waits until what is returned is counted down. */
+    CountDownLatch holdColdReads() {
+        CountDownLatch latch = new CountDownLatch(1);
+        reading = latch;
+        return latch;
+    }
+
+    /** Each thread that began to read a cold file, and the file. */
+    List<String> coldReaders() {
+        return List.copyOf(coldReaders);
+    }
+
+    private static void await(CountDownLatch latch) throws IOException {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Writes that found no room. */
+    int rejectedWrites() {
+        return rejectedWrites.get();
+    }
+
+    @Override
+    public DiskFile open(Path path, Mode mode) throws IOException {
+        return new FaultInjectingFile(super.open(path, mode), path);
+    }
+
+    private final class FaultInjectingFile extends File {
+        private final Path path;
+
+        FaultInjectingFile(DiskFile file, Path path) {
+            super(file);
+            this.path = path;
+        }
+
+        @Override
+        public boolean isCached(long position, int bytes) {
+            return cached.contains(path);
+        }
+
+        @Override
+        public int read(ByteBuffer dst, long position) throws IOException {
+            if (!cached.contains(path)) {
+                coldReaders.add(Thread.currentThread().getName() + " " + path);
+                await(reading);
+                cached.add(path);
+            }
+            return super.read(dst, position);
+        }
+
+        @Override
+        public void write(ByteBuffer src, long position) throws IOException {
+            requireSpace();
+            cached.add(path);
+            super.write(src, position);
+        }
+
+        @Override
+        public void write(ByteBuffer[] sources, long position) throws IOException {
+            requireSpace();
+            cached.add(path);
+            super.write(sources, position);
+        }
+
+        @Override
+        public void sync() throws IOException {
+            await(syncing);
+            super.sync();
+        }
+
+        private void requireSpace() throws DiskFullException {
+            if (full) {
+                rejectedWrites.incrementAndGet();
+                throw new DiskFullException(path, "no room in this test", null);
+            }
+        }
+    }
+}

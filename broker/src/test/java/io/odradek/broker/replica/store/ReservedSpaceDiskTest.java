@@ -1,0 +1,93 @@
+package io.odradek.broker.replica.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
+import io.odradek.log.io.SimDisk;
+import io.odradek.log.io.WrappedDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+final class ReservedSpaceDiskTest {
+    private static final int KIB = 1024;
+    private static final Path PARTITION = Path.of("/logs/t-0");
+
+    /** Of 160 KiB; a sixteenth of it is kept. */
+    private static final class SmallDisk extends WrappedDisk {
+        private final SimDisk files;
+        private long others;
+
+        SmallDisk(SimDisk files) {
+            super(files);
+            this.files = files;
+        }
+
+        @Override
+        public long totalBytes(Path path) {
+            return 160 * KIB;
+        }
+
+        @Override
+        public long usableBytes(Path path) {
+            return 160 * KIB - others - files.usedBytes();
+        }
+    }
+
+    private final SmallDisk small = new SmallDisk(new SimDisk(new SplittableRandom(1)));
+    private final Disk disk = new ReservedSpaceDisk(small);
+
+    /** Writes a KiB at a time; returns how many were taken. */
+    private static int fill(DiskFile file, int reservedKib) throws IOException {
+        for (int written = 0; ; written++) {
+            try {
+                file.write(ByteBuffer.allocate(KIB), file.size());
+            } catch (DiskFullException full) {
+                assertTrue(
+                        String.valueOf(full.getMessage()).contains("the last " + reservedKib + " KiB are kept"),
+                        full::getMessage);
+                return written;
+            }
+        }
+    }
+
+    @Test
+    void recordsLeaveTheReserveForTheNodesOwnFiles() throws IOException {
+        disk.createDirectories(PARTITION);
+        DiskFile log = disk.open(PARTITION.resolve("00000000000000000000.log"), Disk.Mode.CREATE);
+        assertEquals(150, fill(log, 10));
+        DiskFile copy = disk.open(PARTITION.resolve("00000000000000000000.log.cleaned"), Disk.Mode.CREATE);
+        assertEquals(0, fill(copy, 10));
+        Path offsets = PARTITION.resolveSibling("__consumer_offsets-3");
+        disk.createDirectories(offsets);
+        try (DiskFile ofConsumers = disk.open(offsets.resolve("00000000000000000000.log"), Disk.Mode.CREATE)) {
+            assertEquals(5, fill(ofConsumers, 5));
+            ofConsumers.truncate(0);
+        }
+        try (DiskFile index = disk.open(PARTITION.resolve("00000000000000000000.index"), Disk.Mode.CREATE)) {
+            index.write(ByteBuffer.allocate(8 * KIB), 0);
+        }
+        assertThrows(DiskFullException.class, () -> log.write(new ByteBuffer[] {ByteBuffer.allocate(1)}, log.size()));
+
+        log.truncate(0);
+        assertEquals(142, fill(log, 10));
+        log.close();
+        copy.close();
+    }
+
+    @Test
+    void writesByOtherProcessesAreNoticedInTime() throws IOException {
+        disk.createDirectories(PARTITION);
+        DiskFile log = disk.open(PARTITION.resolve("00000000000000000000.log"), Disk.Mode.CREATE);
+        log.write(ByteBuffer.allocate(KIB), 0);
+        small.others = 60 * KIB;
+        assertEquals(89, fill(log, 10));
+        log.close();
+    }
+}

@@ -1,0 +1,74 @@
+package io.odradek.broker.tls;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** PEM as people keep it. The keys in the test's files protect nothing. */
+final class PemParserTest {
+    private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
+
+    static String text(String file) throws IOException {
+        try (InputStream in = Objects.requireNonNull(PemParserTest.class.getResourceAsStream("/tls/" + file), file)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void surroundingTextAndWhitespaceAreIgnored() throws Exception {
+        String plain = text("node-1.pem");
+        int second = plain.indexOf(CERTIFICATE);
+        var key = PemParser.key(bytes(plain), "");
+        var certificates = PemParser.certificates(bytes(plain));
+        assertEquals(1, certificates.size());
+        for (String other : new String[] {
+            plain.substring(second) + plain.substring(0, second),
+            ("\uFEFFBag Attributes\n" + plain.replace(CERTIFICATE, "\n\nsubject=CN=a\n" + CERTIFICATE) + "\n")
+                    .replace("\n", "\r\n"),
+            plain.replace('\n', ' '),
+            plain.replace("\n", "\n\n  ")
+        }) {
+            assertEquals(key, PemParser.key(bytes(other), ""));
+            assertEquals(certificates, PemParser.certificates(bytes(other)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node-1.pem, EC", "node-1-encrypted.pem, EC", "other.pem, RSA", "other-encrypted.pem, RSA"})
+    void plainAndEncryptedKeysAreRead(String file, String algorithm) throws Exception {
+        assertEquals(algorithm, PemParser.key(bytes(text(file)), "secret").getAlgorithm());
+    }
+
+    @Test
+    void errorsNameTheProblem() throws Exception {
+        String plain = text("node-1.pem");
+        fails("BEGIN CERTIFICATE", plain.substring(0, plain.indexOf(CERTIFICATE)), "");
+        fails("openssl pkcs8", plain.replace("PRIVATE KEY", "RSA PRIVATE KEY"), "");
+        fails("a part of it is missing", plain.replaceFirst("...\n-----END CERT", "\n-----END CERT"), "");
+        fails("password is wrong", text("node-1-encrypted.pem"), "sacred");
+        fails("set ssl.key.password", text("node-1-encrypted.pem"), "");
+    }
+
+    private static void fails(String expected, String text, String password) {
+        var failure = assertThrows(TlsException.class, () -> read(text, password));
+        assertTrue(String.valueOf(failure.getMessage()).contains(expected), failure::toString);
+    }
+
+    private static void read(String text, String password) throws GeneralSecurityException, IOException {
+        PemParser.key(bytes(text), password);
+        PemParser.certificates(bytes(text));
+    }
+}

@@ -1,0 +1,142 @@
+package io.odradek.controller.image;
+
+import io.odradek.controller.image.ImageDelta.Kind;
+import io.odradek.controller.image.ImageDelta.PartitionDelta;
+import io.odradek.controller.image.ImageDelta.TopicDelta;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects what a batch touched. */
+final class ImageChangeTracker {
+    private final Map<UUID, BitSet> partitions = new LinkedHashMap<>();
+    private final Set<Integer> brokers = new LinkedHashSet<>();
+    private final Set<ConfigResource> configs = new LinkedHashSet<>();
+    private boolean features;
+    private boolean access;
+
+    void topic(UUID id) {
+        partitions.computeIfAbsent(id, _ -> new BitSet());
+    }
+
+    void partition(UUID topicId, int partition) {
+        partitions.computeIfAbsent(topicId, _ -> new BitSet()).set(partition);
+    }
+
+    void broker(int id) {
+        brokers.add(id);
+    }
+
+    void config(ConfigResource resource) {
+        configs.add(resource);
+    }
+
+    void features() {
+        features = true;
+    }
+
+    void access() {
+        access = true;
+    }
+
+    void compare(ClusterImage before, ClusterImage after) {
+        for (TopicImage topic : after.topics().values()) {
+            @Nullable TopicImage old = before.topics().get(topic.id());
+            if (old == null || !old.equals(topic)) {
+                compare(old, topic);
+            }
+        }
+        for (TopicImage topic : before.topics().values()) {
+            if (!after.topics().containsKey(topic.id())) {
+                topic(topic.id());
+            }
+        }
+        brokers.addAll(differing(before.brokers(), after.brokers()));
+        configs.addAll(differing(before.configs(), after.configs()));
+        features |= !before.features().equals(after.features());
+        access |= !before.access().equals(after.access());
+    }
+
+    private void compare(@Nullable TopicImage old, TopicImage topic) {
+        topic(topic.id());
+        for (PartitionImage partition : topic.partitions()) {
+            int i = partition.partition();
+            if (old == null
+                    || i >= old.partitions().size()
+                    || !old.partitions().get(i).equals(partition)) {
+                partition(topic.id(), i);
+            }
+        }
+    }
+
+    private static <K, V> Set<K> differing(Map<K, V> before, Map<K, V> after) {
+        Set<K> keys = new HashSet<>();
+        after.forEach((key, value) -> {
+            if (!Objects.equals(before.get(key), value)) {
+                keys.add(key);
+            }
+        });
+        for (K key : before.keySet()) {
+            if (!after.containsKey(key)) {
+                keys.add(key);
+            }
+        }
+        return keys;
+    }
+
+    ImageDelta delta(ClusterImage before, ClusterImage after) {
+        Map<UUID, TopicDelta> topics = new HashMap<>();
+        partitions.forEach((id, touched) -> {
+            @Nullable
+            TopicDelta delta = delta(id, before.topics().get(id), after.topics().get(id), touched);
+            if (delta != null) {
+                topics.put(id, delta);
+            }
+        });
+        return new ImageDelta(
+                before,
+                after,
+                Collections.unmodifiableMap(topics),
+                Collections.unmodifiableSet(new LinkedHashSet<>(brokers)),
+                Collections.unmodifiableSet(new LinkedHashSet<>(configs)),
+                features,
+                access);
+    }
+
+    private static @Nullable TopicDelta delta(
+            UUID id, @Nullable TopicImage before, @Nullable TopicImage after, BitSet touched) {
+        if (after == null) {
+            // Created and removed in one batch: nobody ever saw it.
+            return before == null
+                    ? null
+                    : new TopicDelta(id, before.name(), Kind.REMOVED, deltas(before, null, all(before)));
+        }
+        return before == null
+                ? new TopicDelta(id, after.name(), Kind.CREATED, deltas(null, after, all(after)))
+                : new TopicDelta(id, after.name(), Kind.CHANGED, deltas(before, after, touched.stream()));
+    }
+
+    private static IntStream all(TopicImage topic) {
+        return IntStream.range(0, topic.partitions().size());
+    }
+
+    private static List<PartitionDelta> deltas(
+            @Nullable TopicImage before, @Nullable TopicImage after, IntStream indexes) {
+        return indexes.mapToObj(i -> new PartitionDelta(i, at(before, i), at(after, i)))
+                .toList();
+    }
+
+    private static @Nullable PartitionImage at(@Nullable TopicImage topic, int index) {
+        return topic == null ? null : topic.partition(index);
+    }
+}

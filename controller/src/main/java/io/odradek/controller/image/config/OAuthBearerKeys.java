@@ -1,0 +1,100 @@
+package io.odradek.controller.image.config;
+
+import static io.odradek.controller.image.config.ConfigKey.key;
+import static io.odradek.controller.image.config.ConfigKey.ofBoolean;
+import static io.odradek.controller.image.config.ConfigKey.ofInt;
+import static io.odradek.controller.image.config.ConfigKey.ofLong;
+import static io.odradek.controller.image.config.ConfigKey.ofString;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Whose tokens are accepted where clients authenticate by OAUTHBEARER, each also as {@code listener.name.NAME.KEY}. */
+public final class OAuthBearerKeys {
+    private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
+
+    private OAuthBearerKeys() {}
+
+    public static final ConfigKey<String> JWKS_URL = ofString(
+                    "sasl.oauthbearer.jwks.endpoint.url",
+                    "",
+                    "Where the public keys (JWKS) of whoever signs tokens are: https://..., http://... or file:/...")
+            .critical();
+    public static final ConfigKey<Long> REFRESH_MS = ofLong(
+            "sasl.oauthbearer.jwks.endpoint.refresh.ms",
+            3_600_000,
+            1_000,
+            "How often they are read. A key that is not known yet is looked for at once.");
+    public static final ConfigKey<Long> BACKOFF_MS = ofLong(
+            "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms",
+            100,
+            1,
+            "The wait after a first failure to read them; it doubles with each.");
+    public static final ConfigKey<Long> BACKOFF_MAX_MS =
+            ofLong("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", 10_000, 1, "The longest of these waits.");
+    public static final ConfigKey<List<String>> AUDIENCE = key(
+                    "sasl.oauthbearer.expected.audience",
+                    ConfigType.LIST,
+                    "",
+                    ValueRule.list(),
+                    "One of these must be in a token's aud.")
+            .critical();
+    public static final ConfigKey<Boolean> ANY_AUDIENCE = ofBoolean(
+            "sasl.oauthbearer.allow.unverified.audience",
+            false,
+            "Lets a node start without an expected audience, and then accept tokens issued for other services. An expected audience is always checked.");
+    public static final ConfigKey<String> ISSUER = ofString(
+                    "sasl.oauthbearer.expected.issuer", "", "What a token's iss must be.")
+            .critical();
+    public static final ConfigKey<Boolean> ANY_ISSUER = ofBoolean(
+            "sasl.oauthbearer.allow.unverified.issuer",
+            false,
+            "Lets a node start without an expected issuer. An expected issuer is always checked.");
+    public static final ConfigKey<String> USER_CLAIM = ofString(
+                    "sasl.oauthbearer.sub.claim.name", "sub", "Where a token names its user.")
+            .critical();
+    public static final ConfigKey<Integer> SKEW_SECONDS = ofInt(
+                    "sasl.oauthbearer.clock.skew.seconds",
+                    30,
+                    0,
+                    "How long a token counts after its end, for clocks differ.")
+            .critical();
+    public static final ConfigKey<String> SCOPE_CLAIM = ofString(
+                    "sasl.oauthbearer.scope.claim.name",
+                    "scope",
+                    "The claim with a token's scope, which is validated and passed to a principal builder.")
+            .critical();
+    public static final ConfigKey<String> VALIDATOR = LoginKeys.builtInClass(
+            "sasl.oauthbearer.jwt.validator.class",
+            OAUTH + "DefaultJwtValidator",
+            OAUTH + "DefaultJwtValidator",
+            OAUTH + "BrokerJwtValidator");
+    public static final ConfigKey<String> CALLBACK_HANDLER = PluginKeys.ofClass(
+            PluginKeys.CALLBACK_HANDLER,
+            ConfigType.CLASS,
+            null,
+            "An AuthenticateCallbackHandler that checks credentials. It needs the prefix listener.name.NAME.MECHANISM.");
+
+    static final List<ConfigKey<?>> ALL = Stream.concat(
+                    Stream.<ConfigKey<?>>of(
+                            JWKS_URL,
+                            REFRESH_MS,
+                            BACKOFF_MS,
+                            BACKOFF_MAX_MS,
+                            AUDIENCE,
+                            ANY_AUDIENCE,
+                            ISSUER,
+                            ANY_ISSUER,
+                            USER_CLAIM,
+                            SKEW_SECONDS,
+                            SCOPE_CLAIM,
+                            VALIDATOR,
+                            CALLBACK_HANDLER),
+                    LoginKeys.ALL.stream())
+            .toList();
+
+    /** Their names. */
+    public static List<String> names() {
+        return ALL.stream().map(ConfigKey::name).toList();
+    }
+}

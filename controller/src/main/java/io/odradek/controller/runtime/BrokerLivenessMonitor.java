@@ -1,0 +1,219 @@
+package io.odradek.controller.runtime;
+
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.state.ControllerState;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.control.HealthReport;
+import io.odradek.wire.control.HealthVerdict;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The active controller's watch over brokers: fences the dead, at once where their death is known
+ * and after their session timeout where it is only feared; gives leaderships back to preferred
+ * replicas once they can have them. Confined to the controller's shard.
+ *
+ * <p>A new leader has no streams yet, so it cannot tell a dead broker from one that is about to
+ * reconnect. It goes by what it can see: a voter whose connection to us was reset or is refused is
+ * dead, and so is, a moment later, a broker that did not come and whose host refuses connections,
+ * or that of a former leader who does not answer.
+ */
+public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipListener {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerLivenessMonitor.class);
+    private static final long TICK_NANOS = 50_000_000;
+    private static final long PROBE_AFTER_NANOS = 300_000_000;
+    private static final long FORMER_LEADER_NANOS = 500_000_000;
+    private static final int MAX_PREFERRED_ELECTIONS = 50;
+
+    private final Shard shard;
+    private final ControllerLoop loop;
+    private final LivenessProbe probe;
+    private final Set<Integer> deadPeers = new HashSet<>();
+    private int activeTerm = -1;
+    private boolean rebalancing;
+    private Shard.@Nullable Timer tick;
+
+    public BrokerLivenessMonitor(Shard shard, ControllerLoop loop, LivenessProbe probe) {
+        this.shard = shard;
+        this.loop = loop;
+        this.probe = probe;
+        loop.addListener(this);
+    }
+
+    /** The process of controller {@code nodeId} is gone: its connection was reset or refused. */
+    public void onPeerDied(int nodeId) {
+        deadPeers.add(nodeId);
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.unattached().stream().anyMatch(broker -> broker.id() == nodeId)) {
+            state.markProcessDead(nodeId);
+            fenceExpired();
+        }
+    }
+
+    /** Decides which peers the transport listens to. From any thread. */
+    public HistoryGuard history() {
+        return loop.history();
+    }
+
+    public void onPeerConnected(int nodeId) {
+        deadPeers.remove(nodeId);
+    }
+
+    /** The stream of a broker's session ended, in order or not: either way it is leaving. */
+    public void streamEnded(int brokerId, long stream) {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.streamEnded(brokerId, stream)) {
+            fenceExpired();
+        }
+    }
+
+    @Override
+    public void onLeadershipGained(int term) {
+        activeTerm = term;
+        @Nullable ControllerState state = loop.state();
+        if (state == null) {
+            return;
+        }
+        for (BrokerImage broker : state.unattached()) {
+            if (deadPeers.contains(broker.id())) {
+                LOG.info("Broker {} died with its controller", broker.id());
+                state.markProcessDead(broker.id());
+            }
+        }
+        fenceExpired();
+        shard.schedule(() -> probeUnattached(term), PROBE_AFTER_NANOS);
+        shard.schedule(() -> checkFormerLeader(term), FORMER_LEADER_NANOS);
+        schedule(term);
+    }
+
+    @Override
+    public void onLeadershipLost(int term) {
+        activeTerm = -1;
+        if (tick != null) {
+            tick.cancel();
+            tick = null;
+        }
+    }
+
+    private void probeUnattached(int term) {
+        @Nullable ControllerState state = loop.state();
+        if (term != activeTerm || state == null) {
+            return;
+        }
+        for (BrokerImage broker : state.unattached()) {
+            probe.probe(broker, verdict -> shard.execute(() -> probed(term, broker.id(), verdict)));
+        }
+    }
+
+    private void probed(int term, int brokerId, LivenessProbe.Verdict verdict) {
+        @Nullable ControllerState state = loop.state();
+        if (term == activeTerm && state != null && verdict == LivenessProbe.Verdict.REFUSED) {
+            LOG.info("Broker {} did not come back and its host refuses connections", brokerId);
+            state.markProcessDead(brokerId);
+            fenceExpired();
+        }
+    }
+
+    /** Its silence is why this leader was elected: its broker need not be waited for again. */
+    private void checkFormerLeader(int term) {
+        @Nullable ControllerState state = loop.state();
+        if (term != activeTerm || state == null) {
+            return;
+        }
+        int unresponsive = loop.unresponsiveFormerLeader();
+        if (state.unattached().stream().anyMatch(broker -> broker.id() == unresponsive)) {
+            LOG.info("Broker {} fell silent with its controller", unresponsive);
+            state.markProcessDead(unresponsive);
+            fenceExpired();
+        }
+    }
+
+    private void schedule(int term) {
+        tick = shard.schedule(
+                () -> {
+                    if (term == activeTerm) {
+                        fenceExpired();
+                        electMissingLeaders();
+                        recoverReplicas();
+                        moveOffDemotedBrokers();
+                        rebalance();
+                        schedule(term);
+                    }
+                },
+                TICK_NANOS);
+    }
+
+    /** Takes the health report of an accepted heartbeat, if it had one, and returns the verdict for the response. */
+    public HealthVerdict healthReported(int brokerId, @Nullable HealthReport report) {
+        @Nullable ControllerState state = loop.state();
+        if (state == null) {
+            return HealthVerdict.getDefaultInstance();
+        }
+        state.sessions().health().receive(brokerId, report);
+        return state.sessions().health().verdict();
+    }
+
+    private void moveOffDemotedBrokers() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.reviewHealth(loop.nowMs())) {
+            HealthVerdict verdict = state.sessions().health().verdict();
+            loop.submit(ControllerState.moveOffDemotedBrokers(), result -> {
+                if (result instanceof CommandResult.Done<Integer>(Integer changed) && changed > 0) {
+                    LOG.info(
+                            "Changed the leader or ISR of {} partitions to avoid demoted brokers {}",
+                            changed,
+                            verdict.getDemotedMap());
+                }
+            });
+        }
+    }
+
+    /** Acts on replica reports, if there are any to act on. */
+    public void recoverReplicas() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.recoveryDue(loop.nowMs())) {
+            loop.submit(ControllerState.recoverReplicas(), _ -> {});
+        }
+    }
+
+    /** Also called after a registration, which may show that a failed broker has a live successor. */
+    public void fenceExpired() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.hasExpired(loop.nowMs())) {
+            // When the log is too busy to take it, the next tick tries again.
+            loop.submit(ControllerState.fenceExpired(), BrokerLivenessMonitor::logFenced);
+        }
+    }
+
+    /** Ends the elections that a busy log, or another leader, left undone. */
+    private void electMissingLeaders() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && state.electionsDue()) {
+            loop.submit(ControllerState.electMissingLeaders(), _ -> {});
+        }
+    }
+
+    private static void logFenced(CommandResult<SortedSet<Integer>> result) {
+        if (result instanceof CommandResult.Done<SortedSet<Integer>>(SortedSet<Integer> brokers)) {
+            LOG.info("Fenced {}", brokers);
+        }
+    }
+
+    /** Gently: a few at a time, and no more before these are committed. */
+    private void rebalance() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && !rebalancing && loop.settings().autoLeaderRebalance() && state.preferredElectionDue(loop.nowMs())) {
+            rebalancing = true;
+            loop.submit(ControllerState.rebalanceLeaders(MAX_PREFERRED_ELECTIONS), result -> {
+                rebalancing = false;
+                if (result instanceof CommandResult.Done<Integer>(Integer moved) && moved > 0) {
+                    LOG.info("Gave {} leaderships back to preferred replicas", moved);
+                }
+            });
+        }
+    }
+}

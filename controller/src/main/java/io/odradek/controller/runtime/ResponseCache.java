@@ -1,0 +1,93 @@
+package io.odradek.controller.runtime;
+
+import com.google.protobuf.ByteString;
+import io.odradek.controller.image.Uuids;
+import io.odradek.wire.control.metadata.Answered;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest answers, by the ids of their requests: kept for longer than anybody asks again, within
+ * a budget of bytes. The oldest go first. Time is this node's own, so that no wall clock that jumps
+ * makes it forget. Confined to its shard.
+ */
+final class ResponseCache {
+    /** Brokers give up long before, after request.timeout.ms. */
+    static final long RETENTION_NANOS = 300_000_000_000L;
+
+    /** What surrounds an answer in memory, roughly. */
+    private static final long ENTRY_OVERHEAD_BYTES = 200;
+
+    private final LinkedHashMap<UUID, CachedResponse> responses = new LinkedHashMap<>();
+    private final long bytesMax;
+    private long bytes;
+    private boolean evictedEarly;
+    private long evictedEarlyNanos;
+
+    private record CachedResponse(ByteString response, long atNanos) {
+        long weight() {
+            return ENTRY_OVERHEAD_BYTES + response.size();
+        }
+    }
+
+    ResponseCache(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    void add(UUID id, ByteString response, long nowNanos) {
+        CachedResponse cached = new CachedResponse(response, nowNanos);
+        if (responses.putIfAbsent(id, cached) == null) {
+            bytes += cached.weight();
+            evict(nowNanos);
+        }
+    }
+
+    private void evict(long nowNanos) {
+        while (responses.size() > 1) {
+            CachedResponse oldest = responses.firstEntry().getValue();
+            boolean expired = nowNanos - oldest.atNanos() > RETENTION_NANOS;
+            if (!expired && bytes <= bytesMax) {
+                return;
+            }
+            if (!expired) {
+                evictedEarly = true;
+                evictedEarlyNanos = nowNanos;
+            }
+            responses.pollFirstEntry();
+            bytes -= oldest.weight();
+        }
+    }
+
+    @Nullable
+    ByteString find(UUID id) {
+        @Nullable CachedResponse cached = responses.get(id);
+        return cached == null ? null : cached.response();
+    }
+
+    /** Whether one that may still be asked for had to go for want of room. */
+    boolean mayHaveEvicted(long nowNanos) {
+        return evictedEarly && nowNanos - evictedEarlyNanos <= RETENTION_NANOS;
+    }
+
+    List<Answered> all(long nowNanos) {
+        List<Answered> all = new ArrayList<>(responses.size());
+        for (Map.Entry<UUID, CachedResponse> entry : responses.entrySet()) {
+            if (nowNanos - entry.getValue().atNanos() <= RETENTION_NANOS) {
+                all.add(Answered.newBuilder()
+                        .setRequestId(Uuids.toProto(entry.getKey()))
+                        .setAnswer(entry.getValue().response())
+                        .build());
+            }
+        }
+        return all;
+    }
+
+    void clear() {
+        responses.clear();
+        bytes = 0;
+    }
+}

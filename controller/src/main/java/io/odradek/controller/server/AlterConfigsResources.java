@@ -1,0 +1,53 @@
+package io.odradek.controller.server;
+
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.state.AlterConfigs;
+import io.odradek.controller.state.ApiError;
+import io.odradek.wire.api.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** What the two requests that alter configs have in common. Confined to one request. */
+final class AlterConfigsResources {
+    /** A resource as the client named it; {@code index} is its place in the request. */
+    record RequestedResource(byte type, String name) {}
+
+    private final List<RequestedResource> requestedResource = new ArrayList<>();
+    private final List<AlterConfigs.Item> items = new ArrayList<>();
+    private final Map<Integer, ApiError> rejected = new HashMap<>();
+
+    void add(byte type, String name, List<AlterConfigs.Operation> operations) {
+        int index = requestedResource.size();
+        requestedResource.add(new RequestedResource(type, name));
+        for (ConfigResource.Type known : ConfigResource.Type.values()) {
+            if (known.code() == type) {
+                items.add(new AlterConfigs.Item(new ConfigResource(known, name), operations));
+                return;
+            }
+        }
+        rejected.put(
+                index,
+                new ApiError(
+                        ErrorCode.INVALID_REQUEST, "The controller keeps no configs of resource type " + type + "."));
+    }
+
+    List<AlterConfigs.Item> items() {
+        return items;
+    }
+
+    /** One response for each resource of the request, in its order. */
+    <P> List<P> responses(List<AlterConfigs.Result> results, Function<RequestedResource, Function<ApiError, P>> encode) {
+        List<P> responses = new ArrayList<>(requestedResource.size());
+        int next = 0;
+        for (int i = 0; i < requestedResource.size(); i++) {
+            ApiError error = rejected.containsKey(i)
+                    ? rejected.get(i)
+                    : results.get(next++).error();
+            responses.add(encode.apply(requestedResource.get(i)).apply(error));
+        }
+        return responses;
+    }
+}

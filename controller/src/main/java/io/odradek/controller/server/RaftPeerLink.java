@@ -1,0 +1,297 @@
+package io.odradek.controller.server;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.control.raft.DeliverAck;
+import io.odradek.wire.control.raft.RaftEnvelope;
+import io.odradek.wire.control.raft.RaftServiceGrpc;
+import io.odradek.wire.runtime.ControlTarget;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way to one other controller. It is rebuilt from the name on when it breaks, so that a peer
+ * may come back at another address; where it may be at several, they are tried in turn. What cannot
+ * leave at once waits in a bounded queue; what does not fit is dropped, which raft expects.
+ * Confined to the raft shard.
+ */
+final class RaftPeerLink {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftPeerLink.class);
+    private static final long BACKOFF_FIRST_NANOS = 20_000_000;
+    private static final long BACKOFF_MAX_NANOS = 200_000_000;
+
+    /** Whoever was refused will be again, until somebody corrects a configuration. */
+    private static final long REJECTED_BACKOFF_NANOS = 1_000_000_000;
+
+    /** Whoever starts at the same time is there by then. */
+    private static final long FIRST_UNREACHABLE_WARNING_NANOS = 10_000_000_000L;
+
+    private static final long UNREACHABLE_WARNING_INTERVAL_NANOS = 600_000_000_000L;
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int QUEUED_BYTES_MAX = 16 << 20;
+
+    private final int peer;
+    private final Shard shard;
+    private final EventLoopGroup loops;
+    private final GrpcRaftTransport transport;
+    private final ArrayDeque<RaftEnvelope> queue = new ArrayDeque<>();
+    private long queuedBytes;
+    private long backoffNanos = BACKOFF_FIRST_NANOS;
+    private List<ControllerEndpoint> addresses;
+    private int addressIndex;
+    private String lastWarning = "";
+    private boolean unreachable;
+    private long unreachableSinceNanos;
+    private long nextWarningNanos;
+    private @Nullable ConnectionAttempt current;
+    private boolean closed;
+
+    /**
+     * @param peer its number, or a negative one where only its address is known
+     * @param addresses where it may be, at least one
+     */
+    RaftPeerLink(int peer, List<ControllerEndpoint> addresses, Shard shard, EventLoopGroup loops, GrpcRaftTransport transport) {
+        this.peer = peer;
+        this.addresses = addresses;
+        this.shard = shard;
+        this.loops = loops;
+        this.transport = transport;
+    }
+
+    void connect() {
+        if (!closed) {
+            ControllerEndpoint address = addresses.get(addressIndex % addresses.size());
+            ConnectionAttempt attempt = new ConnectionAttempt(address, channel(address));
+            current = attempt;
+            attempt.start();
+        }
+    }
+
+    /** Where the peer may be now. A connection to where it is no more is given up. */
+    void updateAddresses(List<ControllerEndpoint> newAddresses) {
+        if (newAddresses.equals(addresses)) {
+            return;
+        }
+        addresses = newAddresses;
+        addressIndex = 0;
+        @Nullable ConnectionAttempt attempt = current;
+        if (attempt != null && attempt.connected && !newAddresses.contains(attempt.address)) {
+            onConnectionFailed(attempt, Status.CANCELLED.withDescription("it moved to " + newAddresses));
+        }
+    }
+
+    private ManagedChannel channel(ControllerEndpoint address) {
+        ChannelCredentials credentials = transport.credentials();
+        return ControlTarget.channel(
+                        address.host(), address.port(), target -> NettyChannelBuilder.forTarget(target, credentials))
+                .eventLoopGroup(loops)
+                .channelType(NioSocketChannel.class)
+                .directExecutor()
+                .disableRetry()
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+                .withOption(ChannelOption.TCP_NODELAY, true)
+                .keepAliveTime(10, TimeUnit.SECONDS)
+                .keepAliveTimeout(3, TimeUnit.SECONDS)
+                .build();
+    }
+
+    void send(RaftEnvelope message) {
+        @Nullable ConnectionAttempt attempt = current;
+        if (attempt == null || !attempt.connected) {
+            return;
+        }
+        if (queue.isEmpty() && attempt.ready()) {
+            attempt.send(message);
+            return;
+        }
+        int bytes = message.getSerializedSize();
+        if (queuedBytes + bytes <= QUEUED_BYTES_MAX) {
+            queue.add(message);
+            queuedBytes += bytes;
+        }
+    }
+
+    private void drain(ConnectionAttempt attempt) {
+        while (attempt == current && attempt.ready()) {
+            @Nullable RaftEnvelope message = queue.poll();
+            if (message == null) {
+                return;
+            }
+            queuedBytes -= message.getSerializedSize();
+            attempt.send(message);
+        }
+    }
+
+    private void opened(ConnectionAttempt attempt) {
+        if (attempt != current) {
+            return;
+        }
+        if (!attempt.connected) {
+            attempt.connected = true;
+            backoffNanos = BACKOFF_FIRST_NANOS;
+            unreachable = false;
+            transport.connected(peer);
+        }
+        drain(attempt);
+    }
+
+    private void onConnectionFailed(ConnectionAttempt attempt, Status status) {
+        attempt.channel.shutdownNow();
+        if (attempt != current) {
+            return;
+        }
+        current = null;
+        queue.clear();
+        queuedBytes = 0;
+        log(attempt, status);
+        addressIndex++;
+        transport.disconnected(peer, indicatesProcessDeath(attempt.connected, status));
+        if (!closed) {
+            shard.schedule(this::connect, isRejection(status) ? REJECTED_BACKOFF_NANOS : backoffNanos);
+            backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
+        }
+    }
+
+    private static boolean isRejection(Status status) {
+        return status.getCode() == Status.Code.FAILED_PRECONDITION || status.getCode() == Status.Code.UNAUTHENTICATED;
+    }
+
+    private void log(ConnectionAttempt attempt, Status status) {
+        String peerName = peer < 0 ? "bootstrap server" : "controller " + peer;
+        String reason = ControlTarget.why(status);
+        if (isRejection(status)) {
+            if (!reason.equals(lastWarning) && peer >= 0) {
+                lastWarning = reason;
+                LOG.warn("The {} at {} refuses to talk: {}", peerName, attempt.address, reason);
+            }
+        } else if (status.getCause() instanceof UnknownHostException) {
+            String detail = attempt.address + ": " + status.getDescription();
+            if (!detail.equals(lastWarning)) {
+                lastWarning = detail;
+                LOG.warn("Cannot reach the {} at {}. Trying again.", peerName, detail);
+            }
+        } else if (attempt.connected) {
+            LOG.info("Lost the {} at {}: {}", peerName, attempt.address, reason);
+        } else {
+            LOG.debug("Cannot reach the {} at {}: {}", peerName, attempt.address, reason);
+            if (peer >= 0) {
+                warnIfStillUnreachable(attempt.address, reason);
+            }
+        }
+    }
+
+    /** A line now and then, however often it is tried. */
+    private void warnIfStillUnreachable(ControllerEndpoint address, String reason) {
+        long now = shard.nanoTime();
+        if (!unreachable) {
+            unreachable = true;
+            unreachableSinceNanos = now;
+            nextWarningNanos = now + FIRST_UNREACHABLE_WARNING_NANOS;
+        } else if (now - nextWarningNanos >= 0) {
+            nextWarningNanos = now + UNREACHABLE_WARNING_INTERVAL_NANOS;
+            LOG.warn(
+                    "Controller {} has been away for {} s; last at {}: {}",
+                    peer,
+                    TimeUnit.NANOSECONDS.toSeconds(now - unreachableSinceNanos),
+                    address,
+                    reason);
+        }
+    }
+
+    /** Whether the way the connection ended means that there is no process any more. */
+    private static boolean indicatesProcessDeath(boolean wasConnected, Status status) {
+        if (status.getCode() != Status.Code.UNAVAILABLE) {
+            return false;
+        }
+        for (Throwable t = status.getCause(); t != null; t = t.getCause()) {
+            if (t instanceof NoRouteToHostException
+                    || t instanceof SocketTimeoutException
+                    || t instanceof ConnectTimeoutException
+                    || t instanceof UnknownHostException) {
+                return false;
+            }
+            if (t instanceof ConnectException) {
+                // Refused, in whatever language the system says so.
+                return true;
+            }
+        }
+        String description = String.valueOf(status.getDescription());
+        return wasConnected && !description.toLowerCase(Locale.ROOT).contains("keepalive");
+    }
+
+    void close() {
+        closed = true;
+        @Nullable ConnectionAttempt attempt = current;
+        current = null;
+        if (attempt != null) {
+            attempt.channel.shutdownNow();
+        }
+    }
+
+    /** One connection and the stream on it. */
+    private final class ConnectionAttempt implements ClientResponseObserver<RaftEnvelope, DeliverAck> {
+        private final ControllerEndpoint address;
+        private final ManagedChannel channel;
+        private @Nullable ClientCallStreamObserver<RaftEnvelope> stream;
+        private boolean connected;
+        private boolean senderInfoSent;
+
+        ConnectionAttempt(ControllerEndpoint address, ManagedChannel channel) {
+            this.address = address;
+            this.channel = channel;
+        }
+
+        void start() {
+            RaftServiceGrpc.newStub(channel).deliver(this);
+        }
+
+        boolean ready() {
+            return stream != null && stream.isReady();
+        }
+
+        void send(RaftEnvelope message) {
+            if (stream != null) {
+                stream.onNext(senderInfoSent ? message : transport.withSenderInfo(message));
+                senderInfoSent = true;
+            }
+        }
+
+        @Override
+        public void beforeStart(ClientCallStreamObserver<RaftEnvelope> requests) {
+            stream = requests;
+            requests.setOnReadyHandler(() -> shard.execute(() -> opened(this)));
+        }
+
+        @Override
+        public void onNext(DeliverAck ack) {}
+
+        @Override
+        public void onError(Throwable failure) {
+            Status status = Status.fromThrowable(failure);
+            shard.execute(() -> onConnectionFailed(this, status));
+        }
+
+        @Override
+        public void onCompleted() {
+            shard.execute(() -> onConnectionFailed(this, Status.UNAVAILABLE.withDescription("it stopped")));
+        }
+    }
+}

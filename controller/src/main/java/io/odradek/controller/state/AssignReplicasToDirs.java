@@ -1,0 +1,98 @@
+package io.odradek.controller.state;
+
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.Uuids;
+import io.odradek.wire.api.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** A broker says in which of its directories replicas are (KIP-858). */
+public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> replicas) {
+
+    public record Item(UUID topicId, int partition, UUID directory) {}
+
+    /** {@code results} answer the items in their order, unless the whole request is refused. */
+    public record Reply(ApiError error, List<ApiError> results) {}
+
+    Decision<Reply> decide(CommandContext context) {
+        return decide(context, List.of());
+    }
+
+    private Decision<Reply> decide(CommandContext context, List<ApiError> resultsSoFar) {
+        ApiError stale = BrokerEpochs.check(context, brokerId, brokerEpoch);
+        if (stale.isError()) {
+            return Decision.reply(new Reply(stale, List.of()));
+        }
+        DraftBatch draftBatch = new DraftBatch(context.image());
+        MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
+        List<ApiError> results = new ArrayList<>(resultsSoFar);
+        while (results.size() < replicas.size() && !metadataBatchBuilder.full()) {
+            Item item = replicas.get(results.size());
+            try {
+                edit(context, draftBatch, item).record().ifPresent(record -> {
+                    draftBatch.add(record);
+                    metadataBatchBuilder.add(record);
+                });
+                results.add(ApiError.NONE);
+            } catch (ItemRejectedException rejection) {
+                results.add(rejection.error());
+            }
+        }
+        Reply reply = new Reply(ApiError.NONE, List.copyOf(results));
+        return results.size() == replicas.size()
+                ? Decision.of(metadataBatchBuilder.records(), reply)
+                : Decision.partial(metadataBatchBuilder.records(), reply, v -> decide(v, reply.results()));
+    }
+
+    private PartitionEdit edit(CommandContext context, DraftBatch draftBatch, Item item) throws ItemRejectedException {
+        String name = Uuids.toString(item.topicId()) + "-" + item.partition();
+        @Nullable TopicImage topic = draftBatch.image().topic(item.topicId()).orElse(null);
+        if (topic == null) {
+            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has the id of " + name + ".");
+        }
+        @Nullable
+        PartitionImage current =
+                draftBatch.image().partition(item.topicId(), item.partition()).orElse(null);
+        if (current == null) {
+            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
+        }
+        if (!current.isReplica(brokerId)) {
+            throw new ItemRejectedException(
+                    ErrorCode.NOT_LEADER_OR_FOLLOWER, "Broker %d has no replica of %s.".formatted(brokerId, name));
+        }
+        boolean recreated = isRecreatedEmpty(context, current, item.directory());
+        if (recreated && isAwaitedAsLeader(current)) {
+            throw new ItemRejectedException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "%s has no leader and waits for the records that broker %d has in directory %s."
+                            .formatted(name, brokerId, Uuids.toString(current.directory(brokerId))));
+        }
+        PartitionEdit edit = new PartitionEdit(
+                        context, topic.id(), current, context.configs().minInsyncReplicas(topic.name()), context::isActive)
+                .uncleanAllowed(context.configs().uncleanElection(topic.name()))
+                .assign(brokerId, item.directory());
+        return recreated ? edit.markDataLoss(Set.of(brokerId), Set.of(brokerId)) : edit;
+    }
+
+    /** Nobody leads, and this broker would once its directory is back. */
+    private boolean isAwaitedAsLeader(PartitionImage current) {
+        return current.leader() == PartitionImage.NO_LEADER
+                && (current.eligibleLeaderReplicas().contains(brokerId)
+                        || current.lastKnownElr().contains(brokerId));
+    }
+
+    /** Its directory failed, and here it is in another: it cannot have its records from there. */
+    private boolean isRecreatedEmpty(CommandContext context, PartitionImage current, UUID directory) {
+        @Nullable BrokerImage broker = context.image().brokers().get(brokerId);
+        UUID before = current.directory(brokerId);
+        return broker != null
+                && !broker.hasOnline(before)
+                && !before.equals(directory)
+                && !directory.equals(PartitionImage.LOST);
+    }
+}

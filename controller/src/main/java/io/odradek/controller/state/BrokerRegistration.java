@@ -1,0 +1,197 @@
+package io.odradek.controller.state;
+
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.MetadataHistory;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A broker presents itself, for the first time, after a restart, or to a new leader.
+ *
+ * @param sessionTimeouts how long it may be silent; a session of 0 for the controllers' default
+ * @param previousBrokerEpoch of this incarnation, when it re-attaches; -1 when new
+ * @param logDirs those that work
+ * @param uncleanShutdown its logs may lack records it had acknowledged
+ * @param uncleanLogDirs the directories of which that is true; none for all
+ * @param servedOffsets as of which metadata offset each of {@code logDirs} has last served, as it
+ *     remembers; 0 where it remembers nothing; none at all from a broker that does not ask them
+ * @param stream the stream it speaks on
+ */
+public record BrokerRegistration(
+        String clusterId,
+        int brokerId,
+        UUID incarnationId,
+        List<BrokerImage.Endpoint> endpoints,
+        String rack,
+        List<UUID> logDirs,
+        BrokerSessionTimeouts sessionTimeouts,
+        long previousBrokerEpoch,
+        boolean uncleanShutdown,
+        List<UUID> uncleanLogDirs,
+        Map<UUID, Long> servedOffsets,
+        long stream) {
+
+    /** A broker whose directories tell nothing. */
+    public BrokerRegistration(
+            String clusterId,
+            int brokerId,
+            UUID incarnationId,
+            List<BrokerImage.Endpoint> endpoints,
+            String rack,
+            List<UUID> logDirs,
+            BrokerSessionTimeouts sessionTimeouts,
+            long previousBrokerEpoch,
+            boolean uncleanShutdown,
+            long stream) {
+        this(
+                clusterId,
+                brokerId,
+                incarnationId,
+                endpoints,
+                rack,
+                logDirs,
+                sessionTimeouts,
+                previousBrokerEpoch,
+                uncleanShutdown,
+                List.of(),
+                Map.of(),
+                stream);
+    }
+
+    /**
+     * @param unfenceAtOffset the broker is unfenced once it has replayed to here
+     * @param warnings what an operator should know of its directories, in sentences
+     */
+    public record Reply(ApiError error, long brokerEpoch, long unfenceAtOffset, List<String> warnings) {}
+
+    /**
+     * Refuses a broker whose partitions belong to another metadata history: it would take them all for strays. A directory that this
+     * metadata knows belongs here, whatever its history file says; so a damaged or missing file stops no broker.
+     *
+     * @param histories those of its partitions
+     */
+    Decision<Reply> decide(CommandContext context, List<String> histories) {
+        String historyId = MetadataHistory.of(context.image());
+        @Nullable BrokerImage known = context.image().brokers().get(brokerId);
+        boolean knownDirectory = known != null
+                && logDirs.stream()
+                        .anyMatch(id ->
+                                known.logDirs().contains(id) || known.servedOffsets().containsKey(id));
+        if (histories.isEmpty()
+                || histories.contains(historyId)
+                || knownDirectory
+                || !clusterId.equals(context.image().clusterId())) {
+            return decide(context);
+        }
+        ApiError error = new ApiError(
+                ErrorCode.INCONSISTENT_CLUSTER_ID,
+                ("Broker %d has partitions of metadata history %s, but the controllers have history %s: a majority of them started without"
+                                + " their metadata log. The partitions are left untouched. %s")
+                        .formatted(brokerId, String.join(", ", histories), historyId, MetadataHistory.RECOVERY));
+        return Decision.reply(new Reply(error, -1, -1, List.of()));
+    }
+
+    private Decision<Reply> decide(CommandContext context) {
+        try {
+            validate(context);
+        } catch (ItemRejectedException rejection) {
+            return Decision.reply(new Reply(rejection.error(), -1, -1, List.of()));
+        }
+        @Nullable BrokerImage known = context.image().brokers().get(brokerId);
+        if (known != null && known.incarnationId().equals(incarnationId) && matches(known)) {
+            return attached(context, List.of(), known.epoch(), List.of());
+        }
+        if (known != null
+                && !known.fenced()
+                && !CorrelatedFailures.possiblyFailedSuccessors(context, Set.of(brokerId))
+                        .isEmpty()) {
+            // An error that brokers of every release retry.
+            ApiError retryLater = new ApiError(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "Broker %d registers once it is known which other brokers failed with it.".formatted(brokerId));
+            return Decision.reply(new Reply(retryLater, -1, -1, List.of())).andThen(sessions -> sessions.markLost(brokerId));
+        }
+        LogDirReconciliation reconciliation = new LogDirReconciliation(this, known);
+        return BrokerStateChanges.removeFromIsrs(
+                context,
+                Set.of(brokerId),
+                reconciliation,
+                new Reply(ApiError.NONE, -1, -1, List.of()),
+                (last, partitionChanges) -> register(last, partitionChanges, reconciliation));
+    }
+
+    private Decision<Reply> register(CommandContext context, List<MetadataRecord> partitionChanges, LogDirReconciliation reconciliation) {
+        // A batch's offset is larger than any before it, so it serves as the epoch.
+        long epoch = context.nextOffset();
+        SortedMap<UUID, Integer> missingDirs = reconciliation.missingDirs(context);
+        List<MetadataRecord> records = new ArrayList<>(partitionChanges);
+        // An offset from the future is corrupt. Kept, it would make the directory look older at its next start.
+        Map<UUID, Long> clampedOffsets = new HashMap<>(reconciliation.servedOffsets(missingDirs));
+        clampedOffsets.replaceAll((_, offset) -> Math.min(offset, epoch));
+        records.add(ImageRecords.broker(
+                new BrokerImage(brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, clampedOffsets)));
+        return attached(context, records, epoch, reconciliation.warnings(missingDirs));
+    }
+
+    private Decision<Reply> attached(CommandContext context, List<MetadataRecord> records, long epoch, List<String> warnings) {
+        BrokerSessionTimeouts timeouts = sessionTimeouts.sessionMs() > 0 ? sessionTimeouts : context.settings().sessionTimeouts();
+        return Decision.of(records, new Reply(ApiError.NONE, epoch, epoch, warnings))
+                .andThen(s -> s.attach(brokerId, epoch, stream, timeouts, context.nowMs()));
+    }
+
+    private void validate(CommandContext context) throws ItemRejectedException {
+        String expected = context.settings().clusterId();
+        if (!clusterId.equals(expected)) {
+            throw new ItemRejectedException(
+                    ErrorCode.INCONSISTENT_CLUSTER_ID,
+                    "Broker %d belongs to cluster %s, this is cluster %s: check its controller.quorum.voters and its formatted directories."
+                            .formatted(brokerId, clusterId, expected));
+        }
+        Set<String> listeners = new HashSet<>();
+        if (brokerId < 0 || endpoints.isEmpty()) {
+            throw new ItemRejectedException(
+                    ErrorCode.INVALID_REGISTRATION,
+                    "Broker %d registers without an id or without a listener.".formatted(brokerId));
+        }
+        for (BrokerImage.Endpoint endpoint : endpoints) {
+            if (!listeners.add(endpoint.listener())) {
+                throw new ItemRejectedException(
+                        ErrorCode.INVALID_REGISTRATION,
+                        "Broker %d names listener %s twice in advertised.listeners."
+                                .formatted(brokerId, endpoint.listener()));
+            }
+        }
+        @Nullable BrokerImage known = context.image().brokers().get(brokerId);
+        if (known != null && known.isAwaitedFromImport() && Collections.disjoint(known.logDirs(), logDirs)) {
+            throw new ItemRejectedException(
+                    ErrorCode.INVALID_REGISTRATION,
+                    "Broker %d was not imported from the same inventories as the controllers: kafka-storage.sh import must print the same fingerprint on all nodes. If its disks were lost since, run kafka-cluster.sh unregister --id %d."
+                            .formatted(brokerId, brokerId));
+        }
+        if (known != null
+                && !known.incarnationId().equals(incarnationId)
+                && context.sessions().attached(brokerId)) {
+            throw new ItemRejectedException(
+                    ErrorCode.DUPLICATE_BROKER_REGISTRATION,
+                    "Another process is running as broker %d; give one of them another node.id.".formatted(brokerId));
+        }
+    }
+
+    private boolean matches(BrokerImage known) {
+        return known.endpoints().equals(endpoints)
+                && known.rack().equals(rack)
+                && known.logDirs().containsAll(logDirs)
+                && (previousBrokerEpoch < 0 || previousBrokerEpoch == known.epoch());
+    }
+}

@@ -1,0 +1,84 @@
+package io.odradek.controller.state;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.odradek.controller.image.AccessRecords;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.MetadataHistory;
+import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.config.ReplicationKeys;
+import io.odradek.controller.record.MetadataRecords;
+import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The first batch of a cluster, written by its first leader. What was imported goes before it, in as many batches as it
+ * takes: a log without the cluster's id is not whole yet, and whoever leads next writes what it lacks.
+ */
+final class ClusterBootstrap {
+    private ClusterBootstrap() {}
+
+    static Decision<Boolean> decide(CommandContext context) {
+        String logClusterId = context.image().clusterId();
+        String expected = context.settings().clusterId();
+        if (!logClusterId.isEmpty()) {
+            if (!logClusterId.equals(expected)) {
+                throw new IllegalStateException(
+                        "The metadata log belongs to cluster %s, but this node was formatted for cluster %s: start it with its own metadata.log.dir."
+                                .formatted(logClusterId, expected));
+            }
+            return Decision.reply(false);
+        }
+        return write(context, missingImportedRecords(context), 0);
+    }
+
+    private static List<MetadataRecord> missingImportedRecords(CommandContext context) {
+        Set<MetadataRecord> written = new HashSet<>(ImageRecords.snapshot(context.image()));
+        try {
+            return MetadataBatch.parseFrom(context.settings().imported()).getRecordsList().stream()
+                    .filter(record -> !written.contains(record))
+                    .toList();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("The imported metadata cannot be read: import this node again.", e);
+        }
+    }
+
+    private static Decision<Boolean> write(CommandContext context, List<MetadataRecord> imported, int from) {
+        if (from == imported.size()) {
+            return writeInitialBatch(context);
+        }
+        MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
+        int next = from;
+        // No topic may be without a partition.
+        do {
+            metadataBatchBuilder.add(imported.get(next++));
+        } while (next < imported.size()
+                && (!metadataBatchBuilder.full() || imported.get(next - 1).hasTopic()));
+        int resumeAt = next;
+        return Decision.partial(metadataBatchBuilder.records(), true, later -> write(later, imported, resumeAt));
+    }
+
+    private static Decision<Boolean> writeInitialBatch(CommandContext context) {
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(MetadataRecords.cluster(context.settings().clusterId()));
+        records.add(MetadataHistory.record(
+                new UUID(context.random().nextLong(), context.random().nextLong())));
+        Map<String, Integer> features = new TreeMap<>(context.settings().features());
+        // Not a setting, so that no file, present or missing, can make a new cluster lenient.
+        features.put(SecurityLevel.FEATURE, SecurityLevel.STRICT);
+        features.forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
+        // Eligible leader replicas are only true if every broker and controller goes by the same
+        // value, so it becomes the cluster's own.
+        String minIsr = Integer.toString(context.configs().minInsyncReplicas(""));
+        records.add(MetadataRecords.config(ConfigResource.brokerDefault(), ReplicationKeys.MIN_INSYNC.name(), minIsr));
+        context.settings().users().forEach((user, credential) -> records.add(AccessRecords.scram(user, credential)));
+        return Decision.of(records, true);
+    }
+}

@@ -1,0 +1,30 @@
+package io.odradek.controller.state;
+
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Records of one batch of a command that may need several. Confined to its decision. */
+final class MetadataBatchBuilder {
+    private final List<MetadataRecord> records = new ArrayList<>();
+    private final int bytesMax;
+    private int bytes;
+
+    MetadataBatchBuilder(CommandContext context) {
+        this.bytesMax = context.settings().batchBytes();
+    }
+
+    void add(MetadataRecord record) {
+        records.add(record);
+        bytes += record.getSerializedSize();
+    }
+
+    /** What follows belongs in another. */
+    boolean full() {
+        return bytes >= bytesMax;
+    }
+
+    List<MetadataRecord> records() {
+        return records;
+    }
+}

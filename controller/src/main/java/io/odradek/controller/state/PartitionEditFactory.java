@@ -1,0 +1,54 @@
+package io.odradek.controller.state;
+
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Edits of many partitions in one decision: each topic's configs are looked up once. Confined to
+ * the decision.
+ */
+final class PartitionEditFactory {
+    private final CommandContext context;
+    private final ActiveReplicaFilter activeReplicas;
+    private final EffectiveConfigs configs;
+    private final Map<UUID, ElectionConfig> electionConfig = new HashMap<>();
+
+    private record ElectionConfig(int minInsyncReplicas, boolean uncleanAllowed) {}
+
+    /**
+     * @param activeReplicas who may lead, as it is once the decision is taken
+     */
+    PartitionEditFactory(CommandContext context, ActiveReplicaFilter activeReplicas) {
+        this.context = context;
+        this.activeReplicas = activeReplicas;
+        this.configs = context.configs();
+    }
+
+    PartitionEdit of(TopicPartition tp) {
+        ElectionConfig topicRules = electionConfig.computeIfAbsent(tp.topicId(), this::rulesOf);
+        PartitionImage partition = BrokerStateChanges.partition(context, tp);
+        return new PartitionEdit(context, tp.topicId(), partition, topicRules.minInsyncReplicas(), activeReplicas)
+                .uncleanAllowed(topicRules.uncleanAllowed() && !awaitsFirstLeader(partition));
+    }
+
+    /**
+     * Imported, and as the import left it; any other partition begins with a leader. The order in which nodes are started
+     * must not cost it records.
+     */
+    private static boolean awaitsFirstLeader(PartitionImage partition) {
+        return partition.partitionEpoch() == 0
+                && partition.leader() == PartitionImage.NO_LEADER
+                && !partition.eligibleLeaderReplicas().isEmpty();
+    }
+
+    private ElectionConfig rulesOf(UUID topicId) {
+        @Nullable TopicImage topic = context.image().topics().get(topicId);
+        String name = Objects.requireNonNull(topic, "indexed topic").name();
+        return new ElectionConfig(configs.minInsyncReplicas(name), configs.uncleanElection(name));
+    }
+}

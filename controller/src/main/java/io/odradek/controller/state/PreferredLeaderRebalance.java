@@ -1,0 +1,55 @@
+package io.odradek.controller.state;
+
+import io.odradek.controller.state.PartitionEdit.Election;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * To which brokers leaderships return. One that is back for long enough not to be flapping, and
+ * lacks more than {@code leader.imbalance.per.broker.percentage} of the leaderships it is preferred
+ * for, gets all of them for which it is in sync, some at a time. Not replicated; confined to its
+ * owner.
+ */
+final class PreferredLeaderRebalance {
+    private final Set<Integer> brokersToRestore = new HashSet<>();
+
+    /** Looks afresh; costs in proportion to the brokers that lack something they could have. */
+    boolean isDue(PartitionIndex index, BrokerSessionTracker sessions, ControllerSettings settings, long nowMs) {
+        Set<Integer> candidates = index.preferredElectable();
+        brokersToRestore.retainAll(candidates);
+        for (int id : candidates) {
+            boolean stable = sessions.unfencedMs(id, nowMs) >= settings.preferredElectionDelayMs();
+            boolean imbalanced =
+                    index.ledByOthers(id) * 100L > (long) index.preferredCount(id) * settings.leaderImbalancePercent();
+            if (!stable || sessions.health().isDemoted(id)) {
+                brokersToRestore.remove(id);
+            } else if (imbalanced) {
+                brokersToRestore.add(id);
+            }
+        }
+        return !brokersToRestore.isEmpty();
+    }
+
+    /** Gives back at most {@code maxElections} leaderships; answers how many. */
+    static Decision<Integer> decide(CommandContext context, Set<Integer> brokersToRestore, int maxElections) {
+        List<MetadataRecord> records = new ArrayList<>();
+        PartitionEditFactory partitionEditFactory = new PartitionEditFactory(context, context::isActive);
+        for (int id : brokersToRestore) {
+            for (TopicPartition tp : context.index().preferredElectable(id)) {
+                if (records.size() == maxElections) {
+                    break;
+                }
+                partitionEditFactory.of(tp).election(Election.PREFERRED).record().ifPresent(records::add);
+            }
+        }
+        return Decision.of(records, records.size());
+    }
+
+    Set<Integer> brokersToRestore() {
+        return Collections.unmodifiableSet(brokersToRestore);
+    }
+}

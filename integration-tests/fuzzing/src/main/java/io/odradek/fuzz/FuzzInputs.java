@@ -1,0 +1,65 @@
+package io.odradek.fuzz;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
+
+/** Small things that seeds and bodies are made with. */
+public final class FuzzInputs {
+    private FuzzInputs() {}
+
+    public static byte[] of(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
+    }
+
+    public static byte[] of(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** {@code first} behind its length (16 bits), then {@code rest}: {@link #first} and {@link #rest} part them. */
+    public static byte[] pair(ByteBuffer first, ByteBuffer rest) {
+        ByteBuffer pair = ByteBuffer.allocate(Short.BYTES + first.remaining() + rest.remaining());
+        pair.putShort((short) first.remaining()).put(first.duplicate()).put(rest.duplicate());
+        return pair.array();
+    }
+
+    /** Any bytes are a pair: a length beyond the end means the end. */
+    public static ByteBuffer first(byte[] pair) {
+        return ByteBuffer.wrap(pair, Math.min(Short.BYTES, pair.length), firstLength(pair))
+                .slice();
+    }
+
+    public static ByteBuffer rest(byte[] pair) {
+        int from = Math.min(Short.BYTES, pair.length) + firstLength(pair);
+        return ByteBuffer.wrap(pair, from, pair.length - from).slice();
+    }
+
+    private static int firstLength(byte[] pair) {
+        return pair.length < Short.BYTES
+                ? 0
+                : Math.min(Short.toUnsignedInt(ByteBuffer.wrap(pair).getShort()), pair.length - Short.BYTES);
+    }
+
+    /**
+     * Makes a checksum right, which no hunt would ever guess.
+     *
+     * @param at where its 32 bits stand
+     */
+    public static void fixCrc32c(ByteBuffer bytes, int at, int from, int to) {
+        fixChecksum(new CRC32C(), bytes, at, from, to);
+    }
+
+    /** The same with the older polynomial. */
+    public static void fixCrc32(ByteBuffer bytes, int at, int from, int to) {
+        fixChecksum(new CRC32(), bytes, at, from, to);
+    }
+
+    private static void fixChecksum(Checksum checksum, ByteBuffer bytes, int at, int from, int to) {
+        checksum.update(bytes.slice(from, to - from));
+        bytes.putInt(at, (int) checksum.getValue());
+    }
+}

@@ -1,0 +1,131 @@
+package io.odradek.sim;
+
+import io.odradek.sim.mixed.client.MixedPlan;
+import io.odradek.sim.mixed.model.FeatureCoverage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Seed after seed, on some threads, each run on one of them. Thread-safe where it is shared. */
+public final class SoakRunner {
+    /** Between two words about how far it has come. */
+    private static final int PROGRESS_INTERVAL = 100;
+
+    private final long from;
+    private final long seeds;
+    private final boolean keepGoing;
+    private final Consumer<ClusterFailure> onFailure;
+    private final LongConsumer progress;
+    private final AtomicLong next;
+    private final Map<String, Long> faults = new TreeMap<>();
+    private final Map<String, Long> operations = new TreeMap<>();
+    private final Map<String, Integer> failures = new TreeMap<>();
+    private final FeatureCoverage coverage = new FeatureCoverage();
+    private boolean onlyMixed;
+    private long run;
+    private long virtualNanos;
+    private long acknowledged;
+    private double minutes;
+
+    /**
+     * @param onFailure is told each failure, one at a time
+     * @param progress is told now and then how many were run
+     */
+    public SoakRunner(long from, long seeds, boolean keepGoing, Consumer<ClusterFailure> onFailure, LongConsumer progress) {
+        this.from = from;
+        this.seeds = seeds;
+        this.keepGoing = keepGoing;
+        this.onFailure = onFailure;
+        this.progress = progress;
+        this.next = new AtomicLong(from);
+    }
+
+    /** Skips the seeds without the mixed workload. Call it before {@link #run}. */
+    public void onlyMixed() {
+        onlyMixed = true;
+    }
+
+    /** Runs them all, or to the first failure. */
+    public SoakRunner run(int threads) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        List<Thread> workers = new ArrayList<>();
+        for (int i = 0; i < threads; i++) {
+            workers.add(Thread.ofPlatform().name("simulation-" + i).start(this::work));
+        }
+        for (Thread worker : workers) {
+            worker.join();
+        }
+        minutes = (System.nanoTime() - startNanos) / 6e10;
+        return this;
+    }
+
+    private void work() {
+        for (long seed = next.getAndIncrement();
+                seed < from + seeds && (keepGoing || !failed());
+                seed = next.getAndIncrement()) {
+            if (onlyMixed && MixedPlan.of(seed).isEmpty()) {
+                continue;
+            }
+            Simulation.@Nullable Result result = null;
+            @Nullable ClusterFailure failure = null;
+            try {
+                result = new Simulation(seed).run();
+            } catch (ClusterFailure e) {
+                failure = e;
+            }
+            recordRun(result, failure);
+        }
+    }
+
+    private synchronized void recordRun(Simulation.@Nullable Result result, @Nullable ClusterFailure failure) {
+        run++;
+        if (result != null) {
+            virtualNanos += result.virtualNanos();
+            acknowledged += result.acknowledged();
+            coverage.add(result.coverage());
+            result.faults().forEach((kind, times) -> faults.merge(kind, (long) times, Long::sum));
+            result.operations().forEach((kind, times) -> operations.merge(kind, times, Long::sum));
+        }
+        if (failure != null) {
+            failures.merge(failure.property(), 1, Integer::sum);
+            onFailure.accept(failure);
+        }
+        if (run % PROGRESS_INTERVAL == 0) {
+            progress.accept(run);
+        }
+    }
+
+    public synchronized boolean failed() {
+        return !failures.isEmpty();
+    }
+
+    /** The combinations of features that no passing run exercised. */
+    public synchronized List<String> missingCoverage() {
+        return coverage.missing();
+    }
+
+    /** What was done, which features met, and what failed. */
+    public synchronized String report() {
+        return """
+                %d seeds from %d in %.1f min (%.0f a minute), %.1f virtual hours, %d records acknowledged
+                Faults: %s
+                Operations: %s
+                %s
+                Failures: %s""".formatted(
+                        run,
+                        from,
+                        minutes,
+                        run / minutes,
+                        virtualNanos / 3.6e12,
+                        acknowledged,
+                        faults,
+                        operations,
+                        coverage,
+                        failures);
+    }
+}

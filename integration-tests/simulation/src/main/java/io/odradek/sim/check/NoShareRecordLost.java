@@ -1,0 +1,40 @@
+package io.odradek.sim.check;
+
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.ShareEvent.RecordPosition;
+import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.client.RecordId;
+import io.odradek.sim.node.SimHost;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** In the end each record of the queue was accepted by a member, or has a dead letter. */
+public final class NoShareRecordLost implements ClusterChecker {
+    private final DeliveryHistories histories = new DeliveryHistories();
+    private final Set<RecordPosition> records = new LinkedHashSet<>();
+
+    @Override
+    public void read(SimPartition at, long offset, RecordId record) {
+        if (at.topic().equals(ShareGroupPlan.TOPIC)) {
+            records.add(new RecordPosition(at, offset));
+        }
+    }
+
+    @Override
+    public void onShareEvent(ShareEvent event) {
+        histories.add(event);
+    }
+
+    @Override
+    public void finished(List<SimHost> hosts) {
+        for (RecordPosition position : records) {
+            DeliveryHistories.RecordHistory recordHistory = histories.of(position);
+            if (!recordHistory.wasSent(AckType.ACCEPT) && recordHistory.deadLetters().isEmpty()) {
+                throw new Violation(NoShareRecordLost.class, "%s has come to no end: %s".formatted(position, recordHistory));
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.odradek.sim.client;
+
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.FindCoordinatorRequest;
+import io.odradek.wire.message.FindCoordinatorResponse;
+import io.odradek.wire.message.FindCoordinatorResponse.Coordinator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One client's way to the coordinator of its group or transactional id: finds it, and again when it
+ * is lost.
+ */
+public final class CoordinatorClient {
+    private static final long MS = SimClient.MS;
+    private static final int NO_BROKER = -1;
+    private static final int FIND_VERSION = 4;
+
+    private final SimClient client;
+    private final byte keyType;
+    private final String group;
+    private final List<PendingRequest> pendingRequest = new ArrayList<>();
+    private int coordinator = NO_BROKER;
+
+    /** What is to be asked once it is known whom. */
+    private record PendingRequest(Runnable send, Consumer<String> failed) {}
+
+    CoordinatorClient(SimClient client, String group) {
+        this(client, (byte) 0, group);
+    }
+
+    /**
+     * @param keyType 0 for groups, 1 for transactional ids
+     */
+    public CoordinatorClient(SimClient client, byte keyType, String group) {
+        this.client = client;
+        this.keyType = keyType;
+        this.group = group;
+    }
+
+    String group() {
+        return group;
+    }
+
+    SimClient client() {
+        return client;
+    }
+
+    /** Who is asked now, and so who answered, when an answer is taken in; -1 when unknown. */
+    public int coordinator() {
+        return coordinator;
+    }
+
+    /** Whoever was the coordinator is not, or cannot be reached. */
+    void markUnknown() {
+        coordinator = NO_BROKER;
+    }
+
+    /**
+     * Whether the answer says only that somebody else has to be asked, or the same one later.
+     *
+     * <p>What was asked may have happened nevertheless.
+     */
+    public boolean shouldRetry(ErrorCode error) {
+        return switch (error) {
+            case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, REQUEST_TIMED_OUT -> {
+                markUnknown();
+                yield true;
+            }
+            case COORDINATOR_LOAD_IN_PROGRESS -> true;
+            default -> false;
+        };
+    }
+
+    /** Waits a little, as clients do between tries. */
+    void afterBackoff(Runnable task) {
+        client.after((50 + client.random().nextLong(100)) * MS, task);
+    }
+
+    public void request(
+            Request request, int version, long timeoutMs, Consumer<Response> onResponse, Consumer<String> failed) {
+        if (coordinator != NO_BROKER) {
+            send(request, version, timeoutMs, onResponse, failed);
+            return;
+        }
+        pendingRequest.add(new PendingRequest(() -> send(request, version, timeoutMs, onResponse, failed), failed));
+        if (pendingRequest.size() == 1) {
+            find();
+        }
+    }
+
+    private void send(
+            Request request, int version, long timeoutMs, Consumer<Response> onResponse, Consumer<String> failed) {
+        int to = coordinator;
+        client.call(to, timeoutMs * MS, request, version, onResponse, reason -> {
+            if (coordinator == to) {
+                markUnknown();
+            }
+            failed.accept(reason);
+        });
+    }
+
+    /** Once for all who wait: two searches could send what came later first. */
+    private void find() {
+        client.call(
+                client.anyBroker(),
+                1000 * MS,
+                FindCoordinatorRequest.builder()
+                        .keyType(keyType)
+                        .coordinatorKeys(List.of(group))
+                        .build(),
+                FIND_VERSION,
+                response -> {
+                    Coordinator one =
+                            ((FindCoordinatorResponse) response).coordinators().getFirst();
+                    if (one.errorCode() != 0) {
+                        notFound(ErrorCode.forCode(one.errorCode()).name());
+                    } else {
+                        coordinator = one.nodeId();
+                        takeWaiting().forEach(each -> each.send.run());
+                    }
+                },
+                this::notFound);
+    }
+
+    private void notFound(String reason) {
+        takeWaiting().forEach(each -> each.failed.accept(reason));
+    }
+
+    private List<PendingRequest> takeWaiting() {
+        List<PendingRequest> taken = List.copyOf(pendingRequest);
+        pendingRequest.clear();
+        return taken;
+    }
+}

@@ -1,0 +1,19 @@
+package io.odradek.sim.client;
+
+import java.util.Comparator;
+
+/** A partition as clients name it. */
+public record SimPartition(String topic, int partition) implements Comparable<SimPartition> {
+    private static final Comparator<SimPartition> ORDER =
+            Comparator.comparing(SimPartition::topic).thenComparingInt(SimPartition::partition);
+
+    @Override
+    public int compareTo(SimPartition other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return topic + "-" + partition;
+    }
+}

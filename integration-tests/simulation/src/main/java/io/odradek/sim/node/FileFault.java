@@ -1,0 +1,80 @@
+package io.odradek.sim.node;
+
+import io.odradek.log.io.SimDisk;
+import io.odradek.log.io.WholeFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** What happens to one file, or to every file of one partition directory, while no process runs. */
+public enum FileFault {
+    DELETED,
+    EMPTIED,
+    TRUNCATED,
+    ZEROED_BLOCK,
+    FLIPPED_BIT,
+    OLDER_COPY;
+
+    private static final int BLOCK_BYTES = 4096;
+
+    /** @param older an earlier state of the same disk */
+    public void apply(SimHost host, Path path, SimDisk older, RandomGenerator random) {
+        SimDisk disk = host.disk();
+        try {
+            var files = new TreeSet<>(disk.isDirectory(path) ? disk.list(path) : List.of(path));
+            if (this == OLDER_COPY && older.isDirectory(path)) {
+                files.addAll(older.list(path));
+            }
+            for (Path file : files) {
+                replace(disk, file, this == OLDER_COPY ? read(older, file) : harm(read(disk, file), random));
+            }
+            if (this == DELETED) {
+                replace(disk, path, null);
+            }
+            if (!path.startsWith(Drives.METADATA)) {
+                host.lostFile();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private byte @Nullable [] harm(byte @Nullable [] bytes, RandomGenerator random) {
+        if (this == DELETED || bytes == null) {
+            return null;
+        }
+        if (this == EMPTIED || bytes.length == 0) {
+            return new byte[0];
+        }
+        int at = random.nextInt(bytes.length);
+        if (this == ZEROED_BLOCK) {
+            int block = at - at % BLOCK_BYTES;
+            Arrays.fill(bytes, block, Math.min(bytes.length, block + BLOCK_BYTES), (byte) 0);
+        } else if (this == FLIPPED_BIT) {
+            bytes[at] = (byte) (bytes[at] ^ (1 << random.nextInt(Byte.SIZE)));
+        }
+        return this == TRUNCATED ? Arrays.copyOf(bytes, at) : bytes;
+    }
+
+    private static byte @Nullable [] read(SimDisk disk, Path file) throws IOException {
+        return WholeFile.read(disk, file, Integer.MAX_VALUE)
+                .map(ByteBuffer::array)
+                .orElse(null);
+    }
+
+    private static void replace(SimDisk disk, Path file, byte @Nullable [] bytes) throws IOException {
+        if (bytes == null) {
+            disk.delete(file);
+            disk.syncDirectory(Objects.requireNonNull(file.getParent()));
+        } else {
+            WholeFile.replace(disk, file, ByteBuffer.wrap(bytes));
+        }
+    }
+}

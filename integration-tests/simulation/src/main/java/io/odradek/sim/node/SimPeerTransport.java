@@ -1,0 +1,121 @@
+package io.odradek.sim.node;
+
+import io.odradek.broker.net.PeerLink;
+import io.odradek.broker.net.PeerTransport;
+import io.odradek.log.shard.Shard;
+import io.odradek.raft.sim.SimProcess;
+import io.odradek.sim.net.StreamNetwork;
+import io.odradek.sim.net.StreamNetwork.Stream;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.WireReader;
+import io.odradek.wire.frame.Frames;
+import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.message.ResponseHeader;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/** The way from broker to broker, over simulated streams. */
+final class SimPeerTransport implements PeerTransport {
+    private final StreamNetwork streams;
+    private final BugHooks bugs;
+    private final int host;
+    private final SimProcess process;
+
+    SimPeerTransport(StreamNetwork streams, BugHooks bugs, int host, SimProcess process) {
+        this.bugs = bugs;
+        this.streams = streams;
+        this.host = host;
+        this.process = process;
+    }
+
+    @Override
+    public PeerLink connect(String name, int port, Shard shard, PeerLink.Events events) {
+        return open("broker-" + host, name, shard, events);
+    }
+
+    @Override
+    public PeerTransport withClientId(String clientId) {
+        return (name, _, shard, events) -> open(clientId, name, shard, events);
+    }
+
+    private PeerLink open(String clientId, String name, Shard shard, PeerLink.Events events) {
+        Link link = new Link(clientId, shard, events);
+        link.stream = streams.connect(host, process, SimHost.idOf(name), SimKafkaPort.SERVICE, false, link);
+        return link;
+    }
+
+    private record Sent(ApiKey key, short version, int correlationId) {}
+
+    private final class Link implements PeerLink, StreamNetwork.Receiver {
+        private final String clientId;
+        private final Shard shard;
+        private final Events events;
+        private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
+        private @Nullable Stream stream;
+        private int nextCorrelationId;
+        private boolean ended;
+
+        Link(String clientId, Shard shard, Events events) {
+            this.clientId = clientId;
+            this.shard = shard;
+            this.events = events;
+        }
+
+        @Override
+        public void send(Request request, short version) {
+            Stream out = stream;
+            if (ended || out == null) {
+                return;
+            }
+            int id = nextCorrelationId++;
+            inFlight.add(new Sent(request.apiKey(), version, id));
+            out.send(SimKafkaPort.bytes(OutFrame.request(id, clientId, bugs.onPeerRequest(host, request), version)));
+        }
+
+        @Override
+        public void close() {
+            ended = true;
+            if (stream != null) {
+                stream.close();
+            }
+        }
+
+        @Override
+        public void opened(Stream opened) {
+            onShard(events::connected);
+        }
+
+        @Override
+        public void received(Object message) {
+            onShard(() -> handleResponse((byte[]) message));
+        }
+
+        private void handleResponse(byte[] frame) {
+            Sent sent = inFlight.remove();
+            WireReader in = new WireReader(ByteBuffer.wrap(frame));
+            ResponseHeader header = Frames.readResponseHeader(in, sent.key, sent.version);
+            if (header.correlationId() != sent.correlationId) {
+                throw new IllegalStateException("responses out of order");
+            }
+            events.response(bugs.onPeerResponse(host, Frames.readResponseBody(in, sent.key, sent.version)));
+        }
+
+        @Override
+        public void closed(String reason) {
+            onShard(() -> {
+                ended = true;
+                events.closed(reason);
+            });
+        }
+
+        private void onShard(Runnable task) {
+            shard.execute(() -> {
+                if (!ended) {
+                    task.run();
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,367 @@
+package io.odradek.sim.plant;
+
+import io.odradek.controller.image.Uuids;
+import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
+import io.odradek.raft.core.Flaw;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.Drives;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.control.AlterPartitionItem;
+import io.odradek.wire.control.AlterPartitionRequest;
+import io.odradek.wire.control.ForwardRequest;
+import io.odradek.wire.control.IsrMember;
+import io.odradek.wire.control.MetadataUpdate;
+import io.odradek.wire.control.Register;
+import io.odradek.wire.control.SessionRequest;
+import io.odradek.wire.message.AddPartitionsToTxnResponse;
+import io.odradek.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnPartitionResult;
+import io.odradek.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnResult;
+import io.odradek.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchRequest.FetchPartition;
+import io.odradek.wire.message.FetchRequest.FetchTopic;
+import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.FetchResponse.EpochEndOffset;
+import io.odradek.wire.message.FetchResponse.FetchableTopicResponse;
+import io.odradek.wire.message.FetchResponse.PartitionData;
+import io.odradek.wire.message.WriteTxnMarkersRequest;
+import io.odradek.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
+import io.odradek.wire.message.WriteTxnMarkersResponse;
+import io.odradek.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult;
+import io.odradek.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
+import io.odradek.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Each is one line of code gone wrong. */
+public enum PlantedBug implements BugHooks {
+    /** A leader and its followers acknowledge what no disk has. */
+    LOG_NOT_SYNCED("records are acknowledged before they are synced") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutSync(real, path -> ends(path, ".log"));
+        }
+    },
+    JOURNAL_NOT_SYNCED("records are acknowledged before the journal is synced") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutSync(real, path -> ends(path, Journal.NAME));
+        }
+    },
+    /** A follower says that all it has is on its disk. */
+    FOLLOWER_CLAIMS_FLUSHED("a follower tells its log's end for what it has flushed") {
+        @Override
+        public Request onPeerRequest(int host, Request request) {
+            return fetches(request, p -> with(p, p.currentLeaderEpoch(), p.fetchOffset()));
+        }
+    },
+    TRUNCATION_SKIPPED("a follower does not hear where its log diverges") {
+        @Override
+        public Response onPeerResponse(int host, Response response) {
+            return partitions(
+                    response,
+                    p -> with(p, p.highWatermark(), EpochEndOffset.builder().build()));
+        }
+    },
+    WATERMARK_FORGED("a follower takes the leader's watermark a few records too high") {
+        @Override
+        public Response onPeerResponse(int host, Response response) {
+            return partitions(response, p -> with(p, p.highWatermark() + 3, p.divergingEpoch()));
+        }
+    },
+    STALE_EPOCH_ACCEPTED("a follower does not say in which leader epoch it asks") {
+        @Override
+        public Request onPeerRequest(int host, Request request) {
+            return fetches(request, p -> with(p, -1, p.flushedOffset()));
+        }
+    },
+    ISR_NOT_CHECKED("a leader calls every replica in sync, caught up or not") {
+        @Override
+        public Object onMessageToController(int host, Object message) {
+            if (!(message instanceof AlterPartitionRequest request)) {
+                return message;
+            }
+            AlterPartitionRequest.Builder all = request.toBuilder().clearPartitions();
+            for (AlterPartitionItem item : request.getPartitionsList()) {
+                AlterPartitionItem.Builder one = item.toBuilder().clearNewIsr();
+                for (int id = 1; id <= 3; id++) {
+                    one.addNewIsr(IsrMember.newBuilder().setBrokerId(id).setBrokerEpoch(-1));
+                }
+                all.addPartitions(one);
+            }
+            return all.build();
+        }
+    },
+    VOTE_NOT_PERSISTED("a controller forgets at a restart whom it voted for") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutRename(real, path -> ends(path, "quorum-state"));
+        }
+    },
+    METADATA_NOT_SYNCED("the metadata log is answered for before it is synced") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutSync(real, path -> ends(path, ".raftlog"));
+        }
+    },
+    METADATA_CHANGE_LOST("a broker overhears one change of metadata in twenty") {
+        @Override
+        public @Nullable Object onMessageFromController(int host, Object message) {
+            boolean dropped = message instanceof MetadataUpdate update
+                    && update.hasChange()
+                    && update.getChange().getOffset() % 20 == 7;
+            return dropped ? null : message;
+        }
+    },
+    EPOCHS_NOT_KEPT("the leader epochs of a log are not written down") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutRename(real, path -> ends(path, "leader-epoch-checkpoint"));
+        }
+    },
+    REQUESTS_UNNAMED("a broker does not say that it asks a controller the same request again") {
+        @Override
+        public Object onMessageToController(int host, Object message) {
+            return message instanceof ForwardRequest request
+                    ? request.toBuilder().clearRequestId().build()
+                    : message;
+        }
+    },
+    CHECKPOINTS_LEFT_OPEN("the checkpoints of a broker are not closed once they are written") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutClose(real, path -> ends(path, "checkpoint.tmp"));
+        }
+    },
+    DISKS_KNOWN_BY_NODE("a broker names the directories it began with, whatever disks it has") {
+        @Override
+        public Object onMessageToController(int host, Object message) {
+            return registered(message, register -> {
+                int count = register.getLogDirsCount();
+                register.clearLogDirs().clearServed();
+                for (int i = 0; i < count; i++) {
+                    register.addLogDirs(Uuids.toProto(Drives.firstId(host, i)));
+                }
+                register.setUncleanShutdown(false).clearUncleanLogDirs();
+            });
+        }
+    },
+    MOUNT_POINT_FORMATTED("a start formats what is not mounted, under the id that it had") {
+        @Override
+        public boolean formatsMountPoints() {
+            return true;
+        }
+
+        @Override
+        public Object onMessageToController(int host, Object message) {
+            return registered(
+                    message,
+                    register -> register.clearServed().setUncleanShutdown(false).clearUncleanLogDirs());
+        }
+    },
+    MARKS_NOT_TOLD("a broker does not tell what its directories remember") {
+        @Override
+        public Object onMessageToController(int host, Object message) {
+            return registered(message, Register.Builder::clearServed);
+        }
+    },
+    VOTERS_KNOWN_BY_ID("controllers know each other by their ids, whatever disks they have") {
+        @Override
+        public Set<Flaw> flaws() {
+            return Set.of(Flaw.KNOWS_FIXED_VOTERS_BY_ID, Flaw.VOTES_WITH_ANY_DIRECTORY);
+        }
+    },
+    TRANSACTIONS_NOT_ASKED_FOR("a leader takes records of transactions that their coordinator does not know") {
+        @Override
+        public Response onPeerResponse(int host, Response response) {
+            return response instanceof AddPartitionsToTxnResponse original
+                    ? original.toBuilder()
+                            .errorCode(NONE)
+                            .resultsByTransaction(original.resultsByTransaction().stream()
+                                    .map(PlantedBug::asVerified)
+                                    .toList())
+                            .build()
+                    : response;
+        }
+    },
+    MARKERS_NOT_REPEATED("a coordinator takes markers for written that a leader refused") {
+        @Override
+        public Response onPeerResponse(int host, Response response) {
+            return response instanceof WriteTxnMarkersResponse original
+                    ? new WriteTxnMarkersResponse(original.markers().stream()
+                            .map(marker -> new WritableTxnMarkerResult(
+                                    marker.producerId(),
+                                    marker.topics().stream().map(PlantedBug::asWritten).toList()))
+                            .toList())
+                    : response;
+        }
+    },
+    MARKERS_DISAGREE("one broker is told that aborted transactions were committed") {
+        @Override
+        public Request onPeerRequest(int host, Request request) {
+            return markers(request, m -> with(m, m.producerEpoch(), m.transactionResult() || host == 1));
+        }
+    },
+    MARKERS_FENCE_NOBODY("a marker has the epoch of the records that it ends") {
+        @Override
+        public Request onPeerRequest(int host, Request request) {
+            return markers(
+                    request,
+                    m -> with(
+                            m,
+                            (short) (m.transactionVersion() >= 2 ? m.producerEpoch() - 1 : m.producerEpoch()),
+                            m.transactionResult()));
+        }
+    },
+    ABORTS_NOT_SYNCED("which transactions were aborted is neither synced nor checksummed") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutSync(
+                    BuggyDisk.withoutReading(real, path -> ends(path, ".checksums")),
+                    path -> ends(path, ".txnindex"));
+        }
+    },
+    DECISIONS_NOT_SYNCED("how a transaction ends is told before it is synced") {
+        @Override
+        public Disk disk(int host, Disk real) {
+            return BuggyDisk.withoutSync(real, path -> path.toString().contains("__transaction_state"));
+        }
+    };
+
+    private static final short NONE = 0;
+
+    private final String description;
+
+    PlantedBug(String description) {
+        this.description = description;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    private static Object registered(Object message, Consumer<Register.Builder> change) {
+        if (!(message instanceof SessionRequest request) || !request.hasRegister()) {
+            return message;
+        }
+        Register.Builder register = request.getRegister().toBuilder();
+        change.accept(register);
+        return request.toBuilder().setRegister(register).build();
+    }
+
+    private static AddPartitionsToTxnResult asVerified(AddPartitionsToTxnResult result) {
+        return new AddPartitionsToTxnResult(
+                result.transactionalId(),
+                result.topicResults().stream()
+                        .map(topic -> new AddPartitionsToTxnTopicResult(
+                                topic.name(),
+                                topic.resultsByPartition().stream()
+                                        .map(p -> new AddPartitionsToTxnPartitionResult(p.partitionIndex(), NONE))
+                                        .toList()))
+                        .toList(),
+                result.startedMs());
+    }
+
+    private static WritableTxnMarkerTopicResult asWritten(WritableTxnMarkerTopicResult topic) {
+        return new WritableTxnMarkerTopicResult(
+                topic.name(),
+                topic.partitions().stream()
+                        .map(p -> new WritableTxnMarkerPartitionResult(p.partitionIndex(), NONE))
+                        .toList());
+    }
+
+    private static Request markers(Request request, UnaryOperator<WritableTxnMarker> change) {
+        return request instanceof WriteTxnMarkersRequest writeMarkers
+                ? new WriteTxnMarkersRequest(
+                        writeMarkers.markers().stream().map(change).toList())
+                : request;
+    }
+
+    private static WritableTxnMarker with(WritableTxnMarker marker, short epoch, boolean commit) {
+        return new WritableTxnMarker(
+                marker.producerId(),
+                epoch,
+                commit,
+                marker.topics(),
+                marker.coordinatorEpoch(),
+                marker.transactionVersion(),
+                marker.startedMs());
+    }
+
+    private static boolean ends(Path path, String with) {
+        return String.valueOf(path.getFileName()).endsWith(with);
+    }
+
+    private static Request fetches(Request request, UnaryOperator<FetchPartition> change) {
+        if (!(request instanceof FetchRequest fetch)) {
+            return request;
+        }
+        List<FetchTopic> topics = fetch.topics().stream()
+                .map(t -> new FetchTopic(
+                        t.topic(),
+                        t.topicId(),
+                        t.partitions().stream().map(change).toList()))
+                .toList();
+        return new FetchRequest(
+                fetch.clusterId(),
+                fetch.replicaId(),
+                fetch.replicaState(),
+                fetch.maxWaitMs(),
+                fetch.minBytes(),
+                fetch.maxBytes(),
+                fetch.isolationLevel(),
+                fetch.sessionId(),
+                fetch.sessionEpoch(),
+                topics,
+                fetch.forgottenTopicsData(),
+                fetch.rackId());
+    }
+
+    private static FetchPartition with(FetchPartition p, int leaderEpoch, long flushed) {
+        return new FetchPartition(
+                p.partition(),
+                leaderEpoch,
+                p.fetchOffset(),
+                p.lastFetchedEpoch(),
+                p.logStartOffset(),
+                p.partitionMaxBytes(),
+                p.replicaDirectoryId(),
+                p.highWatermark(),
+                flushed);
+    }
+
+    private static Response partitions(Response response, UnaryOperator<PartitionData> change) {
+        if (!(response instanceof FetchResponse fetch)) {
+            return response;
+        }
+        List<FetchableTopicResponse> topics = fetch.responses().stream()
+                .map(t -> new FetchableTopicResponse(
+                        t.topic(),
+                        t.topicId(),
+                        t.partitions().stream().map(change).toList()))
+                .toList();
+        return new FetchResponse(
+                fetch.throttleTimeMs(), fetch.errorCode(), fetch.sessionId(), topics, fetch.nodeEndpoints());
+    }
+
+    private static PartitionData with(PartitionData p, long highWatermark, EpochEndOffset divergingEpoch) {
+        return new PartitionData(
+                p.partitionIndex(),
+                p.errorCode(),
+                highWatermark,
+                p.lastStableOffset(),
+                p.logStartOffset(),
+                divergingEpoch,
+                p.currentLeader(),
+                p.snapshotId(),
+                p.abortedTransactions(),
+                p.preferredReadReplica(),
+                p.records());
+    }
+}

@@ -1,0 +1,26 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** Brokers talk when there is something to tell, not because there are many of them. */
+final class FaultFreeClusterTest {
+    private static final long SECOND = 1_000_000_000;
+
+    @Test
+    void anIdleBrokersMessageRateBarelyGrowsWithMorePeers() {
+        double few = messagesOfABroker(3);
+        double many = messagesOfABroker(12);
+        assertTrue(many < 2 * few, () -> "%.1f a second among 3 brokers, %.1f among 12".formatted(few, many));
+    }
+
+    private static double messagesOfABroker(int brokers) {
+        var cluster = new FaultFreeCluster(brokers);
+        cluster.createTopic("idle", 20 * brokers, 3);
+        cluster.run(30 * SECOND);
+        long before = cluster.messages();
+        cluster.run(30 * SECOND);
+        return (cluster.messages() - before) / 30.0 / brokers;
+    }
+}

@@ -1,0 +1,101 @@
+package io.odradek.it.chaos.fault;
+
+import io.odradek.it.chaos.fault.DiskFaults.ReplacedDisk;
+import io.odradek.it.chaos.fault.DiskFaults.DiskCondition;
+import io.odradek.it.chaos.fault.DiskFaults.ImpairedDisk;
+import io.odradek.it.chaos.fault.DiskFaults.RestoredDisk;
+import io.odradek.it.chaos.fault.NetworkFaults.IsolatedNode;
+import io.odradek.it.chaos.fault.NetworkFaults.CutLinks;
+import io.odradek.it.chaos.fault.NetworkFaults.Link;
+import io.odradek.it.chaos.fault.PartitionFaults.LeadersMoved;
+import io.odradek.it.chaos.fault.PartitionFaults.ReplicasMoved;
+import io.odradek.it.chaos.fault.ProcessFaults.StoppedCluster;
+import io.odradek.it.chaos.fault.ProcessFaults.StopMode;
+import io.odradek.it.chaos.fault.ProcessFaults.Frozen;
+import io.odradek.it.chaos.fault.ProcessFaults.StoppedNode;
+import io.odradek.it.chaos.ground.ChaosNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+
+/** Makes a planned fault real: finds whom it hits. */
+record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> partitions) {
+    /** Empty if no node fits now. */
+    Optional<Fault> choose(FaultPlan.PlannedFault planned) {
+        var random = new Random(planned.seed());
+        return switch (planned.kind()) {
+            case KILL -> targets.any(random).map(m -> stopped(m, StopMode.KILLED));
+            case KILL_LEADER -> targets.leader().map(m -> stopped(m, StopMode.KILLED));
+            case KILL_CONTROLLER -> targets.controller().map(m -> stopped(m, StopMode.KILLED));
+            case TERMINATE -> targets.any(random).map(m -> stopped(m, StopMode.TERMINATED));
+            case FREEZE -> targets.any(random).map(this::frozen);
+            case FREEZE_LEADER -> targets.leader().map(this::frozen);
+            case FREEZE_CONTROLLER -> targets.controller().map(this::frozen);
+            case KILL_ALL -> ifAllNodesFree(new StoppedCluster(targets, StopMode.KILLED, random));
+            case TERMINATE_ALL -> ifAllNodesFree(new StoppedCluster(targets, StopMode.TERMINATED, random));
+            case FREEZE_ALL -> ifAllNodesFree(new Frozen(targets, targets.all()));
+            case MOVE_LEADERS ->
+                Optional.of(new LeadersMoved(admin, partitions, targets.all().size(), random));
+            case REASSIGN ->
+                Optional.of(new ReplicasMoved(admin, partitions, targets.all().size(), random));
+            case CUT_ONE_WAY -> targets.any(random).map(m -> link(m, other(m, random), random.nextBoolean()));
+            case CUT_BOTH_WAYS -> targets.any(random).map(m -> bothWays(m, other(m, random)));
+            case ISOLATE -> targets.any(random).map(m -> isolated(m, false));
+            case ISOLATE_LEADER -> targets.leader().map(m -> isolated(m, false));
+            case ISOLATE_FROM_ALL -> targets.any(random).map(m -> isolated(m, true));
+            case FILL_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.FULL));
+            case STICK_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.STUCK));
+            case SLOW_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.SLOW));
+            case EXCHANGE_DISK -> targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new ReplacedDisk(targets, m)));
+            case DAMAGE_FILE ->
+                targets.redundantNode(random)
+                        .flatMap(m -> ifAllNodesFree(new FileCorruptionFault(
+                                targets, m, partitions.get(random.nextInt(partitions.size())), random)));
+            case BLOCK_FOLLOWERS -> targets.leader().map(m -> new NetworkFaults.KafkaPortBlocked(targets, m));
+            case KILL_ALL_LOSE_ONE ->
+                targets.any(random).flatMap(m -> ifAllNodesFree(new ProcessFaults.LostInPowerFailure(targets, m)));
+            case SET_BACK_DISK -> targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new RestoredDisk(targets, m)));
+        };
+    }
+
+    private Optional<Fault> ifAllNodesFree(Fault fault) {
+        return targets.all().stream().allMatch(targets::isFree) ? Optional.of(fault) : Optional.empty();
+    }
+
+    private Fault stopped(ChaosNode node, StopMode how) {
+        return new StoppedNode(targets, node, how);
+    }
+
+    private Fault frozen(ChaosNode node) {
+        return new Frozen(targets, List.of(node));
+    }
+
+    private Fault impairedDisk(ChaosNode node, DiskCondition how) {
+        return new ImpairedDisk(targets, node, how);
+    }
+
+    private ChaosNode other(ChaosNode node, Random random) {
+        var others = targets.all().stream().filter(m -> m.id() != node.id()).toList();
+        return others.get(random.nextInt(others.size()));
+    }
+
+    private Fault link(ChaosNode node, ChaosNode other, boolean outwards) {
+        int from = outwards ? node.id() : other.id();
+        int to = outwards ? other.id() : node.id();
+        return new CutLinks(targets, node, "from node %d to node %d".formatted(from, to), List.of(new Link(from, to)));
+    }
+
+    private Fault bothWays(ChaosNode node, ChaosNode other) {
+        return new CutLinks(
+                targets,
+                node,
+                "between nodes %d and %d".formatted(node.id(), other.id()),
+                List.of(new Link(node.id(), other.id()), new Link(other.id(), node.id())));
+    }
+
+    private Fault isolated(ChaosNode node, boolean fromClients) {
+        return new IsolatedNode(targets, node, fromClients);
+    }
+}

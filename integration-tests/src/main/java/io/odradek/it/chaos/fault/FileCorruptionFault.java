@@ -1,0 +1,88 @@
+package io.odradek.it.chaos.fault;
+
+import io.odradek.it.chaos.ground.ChaosNode;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/** A node is killed, and one file of one of its replicas is damaged before it starts again. */
+final class FileCorruptionFault implements Fault {
+    private static final int BLOCK_BYTES = 4096;
+
+    private enum Damage {
+        DELETED,
+        TRUNCATED,
+        ZEROED_BLOCK,
+        FLIPPED_BIT
+    }
+
+    private final FaultTargets targets;
+    private final ChaosNode node;
+    private final TopicPartition partition;
+    private final Random random;
+    private final Damage damage;
+    private String fileName = "";
+
+    FileCorruptionFault(FaultTargets targets, ChaosNode node, TopicPartition partition, Random random) {
+        this.targets = targets;
+        this.node = node;
+        this.partition = partition;
+        this.random = random;
+        this.damage = Damage.values()[random.nextInt(Damage.values().length)];
+    }
+
+    @Override
+    public String target() {
+        return "node %d, %s/%s %s".formatted(node.id(), partition, fileName, damage);
+    }
+
+    @Override
+    public void begin() throws IOException {
+        targets.reserve(node);
+        targets.markDown(node);
+        node.kill();
+        Path file = choose(targets.environment().editDisk(node.id()).resolve(partition.toString()));
+        fileName = String.valueOf(file.getFileName());
+        try (var content = new RandomAccessFile(file.toFile(), "rw")) {
+            long at = random.nextLong(content.length());
+            switch (damage) {
+                case DELETED -> Files.delete(file);
+                case TRUNCATED -> content.setLength(at);
+                case ZEROED_BLOCK -> {
+                    long block = at - at % BLOCK_BYTES;
+                    content.seek(block);
+                    content.write(new byte[(int) Math.min(BLOCK_BYTES, content.length() - block)]);
+                }
+                case FLIPPED_BIT -> {
+                    content.seek(at);
+                    int flipped = content.read() ^ (1 << random.nextInt(Byte.SIZE));
+                    content.seek(at);
+                    content.write(flipped);
+                }
+            }
+        }
+    }
+
+    /** A segment at least half of the time. */
+    private Path choose(Path replica) throws IOException {
+        String suffix = random.nextBoolean() ? ".log" : "";
+        try (Stream<Path> all = Files.list(replica)) {
+            List<Path> files = all.filter(file ->
+                            file.toString().endsWith(suffix) && file.toFile().length() > 0)
+                    .sorted()
+                    .toList();
+            return files.get(random.nextInt(files.size()));
+        }
+    }
+
+    @Override
+    public void end() {
+        targets.start(node);
+        targets.release(node);
+    }
+}

@@ -1,0 +1,45 @@
+package io.odradek.it.matrix;
+
+import io.odradek.it.cluster.ProcessCluster;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Which node coordinates the transactions of an id: the leader of the partition its hash chooses. */
+final class TransactionCoordinators {
+    private static final String TOPIC = "__transaction_state";
+    private static final int TRIES = 10_000;
+
+    private final Map<Integer, Integer> leaders;
+    private final int partitions;
+
+    private TransactionCoordinators(Map<Integer, Integer> leaders, int partitions) {
+        this.leaders = leaders;
+        this.partitions = partitions;
+    }
+
+    /** As things are now; the first transactional producer of a cluster brings them into being. */
+    static TransactionCoordinators of(ProcessCluster cluster) {
+        var bytes = new ByteArraySerializer();
+        try (var first = new KafkaProducer<>(cluster.client(Map.of("transactional.id", "matrix")), bytes, bytes)) {
+            first.initTransactions();
+        }
+        return new TransactionCoordinators(
+                cluster.leaders(TOPIC), cluster.partitions(TOPIC).size());
+    }
+
+    boolean has(int node) {
+        return leaders.containsValue(node);
+    }
+
+    /** An id that {@code node} coordinates. */
+    String idFor(int node, String name) {
+        for (int i = 0; i < TRIES; i++) {
+            String id = name + "-" + i;
+            if (leaders.getOrDefault(Math.abs(id.hashCode() % partitions), -1) == node) {
+                return id;
+            }
+        }
+        throw new AssertionError("node " + node + " coordinates no transactions: " + leaders);
+    }
+}

@@ -1,0 +1,109 @@
+package io.odradek.it.matrix;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.matrix.MatrixClient.Capability;
+import io.odradek.it.matrix.ClientResult.Column;
+import io.odradek.it.matrix.TransactionTracker.Outcome;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's transactions in a round, while a node dies that leads a partition of their topic and
+ * is their coordinator. Confined to the round's thread for this client, apart from the feeder.
+ */
+final class TransactionScenario implements AutoCloseable {
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final Duration SEND_INTERVAL = Duration.ofMillis(50);
+    private static final int MIN_COMMITS = 3;
+
+    private final MatrixClient client;
+    private final ClientResult result;
+    private final ClientLauncher launcher;
+    private final String topic;
+    private final TransactionTracker tracker;
+    private volatile boolean feeding = true;
+    private @Nullable ClientProcess program;
+    private @Nullable Thread feeder;
+
+    TransactionScenario(MatrixClient client, ClientResult result, ClientLauncher launcher, String topic) {
+        this.client = client;
+        this.result = result;
+        this.launcher = launcher;
+        this.topic = topic;
+        this.tracker = new TransactionTracker(client.name());
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    void begin(String transactionalId) {
+        result.tried(Column.TRANSACTIONS);
+        ClientProcess started = launcher.transactor(client, topic, transactionalId, tracker::onOutput);
+        program = started;
+        feeder = Thread.ofVirtual().start(() -> feed(started));
+        awaitProgress();
+    }
+
+    private void feed(ClientProcess to) {
+        try {
+            while (feeding) {
+                for (String line : tracker.next()) {
+                    to.sendLine(line);
+                }
+                tracker.awaitEnds();
+                Thread.sleep(SEND_INTERVAL);
+            }
+        } catch (IOException e) {
+            // It ended; whoever waits for its transactions sees that.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Commits and aborts go on. */
+    void awaitProgress() {
+        int committed = tracker.count(Outcome.COMMITTED) + MIN_COMMITS;
+        int aborted = tracker.count(Outcome.ABORTED) + 1;
+        ClientProcess.await(
+                program,
+                committed + " committed and " + aborted + " aborted transactions",
+                DEADLINE,
+                () -> tracker.count(Outcome.COMMITTED) >= committed && tracker.count(Outcome.ABORTED) >= aborted);
+    }
+
+    void end() {
+        feeding = false;
+        Await.until("the end of the last transaction", DEADLINE, () -> feeder == null || !feeder.isAlive());
+        ClientProcess ending = ClientProcess.running(program);
+        ending.endInput();
+        ending.awaitExit(DEADLINE);
+    }
+
+    /** What is committed must be so for our reader and for the client's own. */
+    void verify(ProcessCluster cluster) {
+        var committed = TopicLog.readCommitted(cluster, topic, ClientScenario.PARTITIONS);
+        tracker.faults(committed).forEach(f -> result.fault(Column.TRANSACTIONS, f));
+        if (client.can(Capability.SHOWS_ABORTED)) {
+            return;
+        }
+        try {
+            FullReadCheck.of(launcher, client, topic, committed);
+        } catch (AssertionError e) {
+            result.fault(Column.TRANSACTIONS, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void close() {
+        feeding = false;
+        if (feeder != null) {
+            feeder.interrupt();
+        }
+        if (program != null) {
+            program.close();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.odradek.it.names;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.net.spi.InetAddressResolver;
+import java.net.spi.InetAddressResolverProvider;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Takes the place of a node's resolver. Reads the file named by {@code -Dit.names} anew at each
+ * look-up: a line is how many milliseconds an answer takes, a name ({@code *} for all that are not
+ * listed) and its addresses, none for a name that does not exist.
+ */
+public final class FileDnsResolverProvider extends InetAddressResolverProvider {
+
+    @Override
+    public InetAddressResolver get(Configuration configuration) {
+        return new InetAddressResolver() {
+            @Override
+            public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
+                String[] line = line(host);
+                pause(Long.parseLong(line[0]));
+                if (line.length < 3) {
+                    throw new UnknownHostException(host + ": listed without an address");
+                }
+                return Stream.of(line).skip(2).map(InetAddress::ofLiteral);
+            }
+
+            @Override
+            public String lookupByAddress(byte[] address) throws UnknownHostException {
+                throw new UnknownHostException("addresses have no names here");
+            }
+        };
+    }
+
+    private static String[] line(String host) throws UnknownHostException {
+        List<String[]> lines;
+        try {
+            lines = Files.readAllLines(Path.of(System.getProperty("it.names"))).stream()
+                    .map(line -> line.strip().split(" +"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UnknownHostException("no list of names: " + e);
+        }
+        return Stream.of(host, "*")
+                .flatMap(name -> lines.stream().filter(l -> l.length > 1 && l[1].equals(name)))
+                .findFirst()
+                .orElseThrow(() -> new UnknownHostException(host + ": not listed"));
+    }
+
+    private static void pause(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public String name() {
+        return "the names a test lists";
+    }
+}

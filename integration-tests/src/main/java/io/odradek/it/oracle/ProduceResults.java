@@ -1,0 +1,112 @@
+package io.odradek.it.oracle;
+
+import java.util.Arrays;
+
+/**
+ * Every answer a producer got for one partition, by the number the record carries. Written by the
+ * producer's I/O thread alone; read once that thread has ended.
+ */
+public final class ProduceResults {
+    private static final long UNKNOWN = -1;
+    private static final long REJECTED = -2;
+    private static final int INITIAL = 1 << 12;
+
+    /** Acknowledged without an offset. */
+    private static final long NO_OFFSET = -3;
+
+    private long[] offsets = new long[INITIAL];
+    private long[] ackNanos = new long[INITIAL];
+    private int sent;
+    private int acks;
+    private int rejected;
+
+    ProduceResults() {
+        Arrays.fill(offsets, UNKNOWN);
+    }
+
+    void sent(int number) {
+        sent = Math.max(sent, number + 1);
+    }
+
+    void acknowledged(int number, long offset, long nowNanos) {
+        setOutcome(number, offset < 0 ? NO_OFFSET : offset);
+        if (acks == ackNanos.length) {
+            ackNanos = Arrays.copyOf(ackNanos, acks * 2);
+        }
+        ackNanos[acks++] = nowNanos;
+    }
+
+    void rejected(int number) {
+        setOutcome(number, REJECTED);
+        rejected++;
+    }
+
+    private void setOutcome(int number, long outcome) {
+        if (number >= offsets.length) {
+            int old = offsets.length;
+            offsets = Arrays.copyOf(offsets, Math.max(number + 1, old * 2));
+            Arrays.fill(offsets, old, offsets.length, UNKNOWN);
+        }
+        offsets[number] = outcome;
+    }
+
+    public int sent() {
+        return sent;
+    }
+
+    public int acknowledged() {
+        return acks;
+    }
+
+    public int rejected() {
+        return rejected;
+    }
+
+    /** Records whose fate the producer never learned: they may be in the log, once. */
+    public int unknown() {
+        return sent - acks - rejected;
+    }
+
+    boolean isAcknowledged(int number) {
+        return number < offsets.length && (offsets[number] >= 0 || offsets[number] == NO_OFFSET);
+    }
+
+    boolean isRejected(int number) {
+        return number < offsets.length && offsets[number] == REJECTED;
+    }
+
+    long offset(int number) {
+        return offsets[number];
+    }
+
+    /** A time without an acknowledgement. */
+    public record Gap(long fromNanos, long toNanos) {
+        public long nanos() {
+            return toNanos - fromNanos;
+        }
+    }
+
+    public long longestGapNanos(long fromNanos, long toNanos) {
+        return longestGap(fromNanos, toNanos).nanos();
+    }
+
+    /**
+     * The longest that touches the window; one that lasts past the window's end counts up to its own
+     * end.
+     */
+    public Gap longestGap(long fromNanos, long toNanos) {
+        var longest = new Gap(fromNanos, fromNanos);
+        long previous = acks == 0 ? fromNanos : Math.min(fromNanos, ackNanos[0]);
+        for (int i = 0; i < acks; i++) {
+            long at = ackNanos[i];
+            if (at > fromNanos && previous < toNanos && at - previous > longest.nanos()) {
+                longest = new Gap(previous, at);
+            }
+            previous = at;
+        }
+        if (toNanos - previous > longest.nanos()) {
+            longest = new Gap(previous, toNanos);
+        }
+        return longest;
+    }
+}

@@ -1,0 +1,226 @@
+package io.odradek.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.controller.image.config.SecurityKeyRules;
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.NodeProcess;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.oracle.TopicReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Every key with values of every shape through every way in: they are taken or refused, and three
+ * brokers still serve, at the next start, too. {@code -Dconfigured.seed} repeats a run.
+ */
+@ExtendWith(LogTails.class)
+@TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
+final class ConfigFuzzIT {
+    private static final ConfigResource ALL = new ConfigResource(ConfigResource.Type.BROKER, "");
+
+    /** These do just what their value says, which may be to shut all clients out. */
+    private static final Set<String> LOCKOUT_KEYS = Set.of("max.connections", "max.connections.per.ip");
+
+    /** A topic's own values, whatever the brokers' are. */
+    private static final Map<String, String> SANE = Map.of(
+            "min.insync.replicas", "2",
+            "max.message.bytes", "1000000",
+            "max.decompressed.message.bytes", "1000000",
+            "message.timestamp.before.max.ms", "9223372036854775807",
+            "message.timestamp.after.max.ms", "9223372036854775807",
+            "cleanup.policy", "delete",
+            "retention.ms", "-1",
+            "retention.bytes", "-1");
+
+    private final long seed = Long.getLong("configured.seed", Long.getLong("odradek.firstSeed", 1));
+    private final SplittableRandom random = new SplittableRandom(seed);
+    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("configured", 3));
+    private final Admin admin = cluster.admin();
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    private static ConfigResource topic(String name) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, name);
+    }
+
+    /** A value as people, spreadsheets and programs write it, or nobody. */
+    private String randomValue(ConfigEntry entry) {
+        String current = Objects.requireNonNullElse(entry.value(), "");
+        List<String> candidates = List.of(
+                current + "\u0001",
+                "\u00a0" + current + " ",
+                current.toUpperCase(Locale.ROOT),
+                "0",
+                "-1",
+                " 1",
+                "42",
+                "2147483647",
+                "2147483648",
+                "9223372036854775807",
+                "1e9",
+                "NaN",
+                "",
+                ",",
+                "true",
+                "compact, delete",
+                "0:1,*",
+                "PLAINTEXT://:1",
+                "${env:HOME}",
+                "%s%n<b>\n",
+                "\ud83d\ude80",
+                "x".repeat(2_000));
+        return candidates.get(random.nextInt(candidates.size()));
+    }
+
+    private List<ConfigEntry> keysOf(ConfigResource resource) throws Exception {
+        return List.copyOf(Objects.requireNonNull(
+                        admin.describeConfigs(List.of(resource)).all().get().get(resource))
+                .entries());
+    }
+
+    /** Whether it was taken; whatever else than a plain refusal comes back fails the test. */
+    private static boolean isAccepted(KafkaFuture<Void> future) throws InterruptedException {
+        try {
+            future.get();
+            return true;
+        } catch (ExecutionException e) {
+            assertTrue(
+                    e.getCause() instanceof ApiException error
+                            && !(error instanceof org.apache.kafka.common.errors.TimeoutException)
+                            && !(error instanceof org.apache.kafka.common.errors.UnknownServerException),
+                    () -> "no plain refusal: " + e.getCause());
+            return false;
+        }
+    }
+
+    private KafkaFuture<Void> set(ConfigResource resource, ConfigEntry entry, OpType opType) {
+        var operation = new AlterConfigOp(new ConfigEntry(entry.name(), randomValue(entry)), opType);
+        return admin.incrementalAlterConfigs(Map.of(resource, List.of(operation)))
+                .all();
+    }
+
+    private void awaitService(String name) throws Exception {
+        // Just after a start the controller still goes by what was before, and then knows better.
+        Await.until("three brokers take a topic, configured.seed=" + seed, Duration.ofSeconds(60), () -> {
+            cluster.createTopic(name, 3, 3, SANE);
+            return true;
+        });
+        cluster.awaitInSync(name, 3, Duration.ofSeconds(60));
+        try (var producer = new KafkaProducer<>(
+                cluster.client(Map.of("acks", "all")), new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (int partition = 0; partition < 3; partition++) {
+                producer.send(new ProducerRecord<>(name, partition, null, new byte[] {7}))
+                        .get();
+            }
+        }
+        assertEquals(
+                List.of(1, 1, 1),
+                TopicReader.readAll(cluster.client(Map.of()), name, 3).stream()
+                        .map(List::size)
+                        .toList());
+    }
+
+    /** {@code *} keeps new partitions from a broker, as it should, also among other values. */
+    private void liftCordons() throws Exception {
+        var lifted = List.of(new AlterConfigOp(new ConfigEntry("cordoned.log.dirs", ""), OpType.DELETE));
+        admin.incrementalAlterConfigs(Map.of(ALL, lifted, new ConfigResource(ConfigResource.Type.BROKER, "1"), lifted))
+                .all()
+                .get();
+    }
+
+    private void restartAll() {
+        cluster.killAll();
+        cluster.nodes().forEach(NodeProcess::start);
+    }
+
+    @Test
+    void threeBrokersServeWhateverIsConfigured() throws Exception {
+        System.out.println("configured.seed=" + seed);
+        cluster.createTopic("target", 3, 3, Map.of());
+        List<KafkaFuture<Void>> futures = new ArrayList<>();
+        int created = 0;
+        for (int round = 0; round < 4; round++) {
+            for (ConfigEntry entry : keysOf(topic("target"))) {
+                var configs = Map.of(entry.name(), randomValue(entry));
+                futures.add(admin.createTopics(List.of(new NewTopic("born" + created++, 1, (short) 3).configs(configs)))
+                        .all());
+                futures.add(set(topic("target"), entry, OpType.SET));
+                futures.add(set(topic("target"), entry, OpType.APPEND));
+                futures.add(set(topic("target"), entry, OpType.SUBTRACT));
+            }
+            for (ConfigEntry entry : keysOf(new ConfigResource(ConfigResource.Type.BROKER, "1"))) {
+                if (!LOCKOUT_KEYS.contains(entry.name())) {
+                    futures.add(set(ALL, entry, OpType.SET));
+                    futures.add(set(new ConfigResource(ConfigResource.Type.BROKER, "1"), entry, OpType.SET));
+                }
+            }
+        }
+        int accepted = 0;
+        for (var future : futures) {
+            accepted += isAccepted(future) ? 1 : 0;
+        }
+        System.out.println(accepted + " of " + futures.size() + " were taken");
+        assertTrue(accepted > futures.size() / 20 && accepted < futures.size() * 19 / 20);
+        liftCordons();
+        awaitService("during");
+        restartAll();
+        awaitService("after");
+    }
+
+    @Test
+    void aFileWithUnusableValuesStartsANode() throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (ConfigEntry entry : keysOf(new ConfigResource(ConfigResource.Type.BROKER, "2"))) {
+            if (entry.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG
+                    && entry.type() != ConfigEntry.ConfigType.STRING
+                    && entry.type() != ConfigEntry.ConfigType.LIST
+                    // An unusable security key stops the start: see SecurityKeysIT.
+                    && SecurityKeyRules.baseOf(entry.name()).isEmpty()
+                    && !Set.of("broker.id", "min.insync.replicas").contains(entry.name())) {
+                lines.add(entry.name() + "=" + (random.nextBoolean() ? "1x" : "\u0001"));
+            }
+        }
+        assertTrue(lines.size() > 80);
+        lines.add("log.retention.huors=1");
+        for (NodeProcess node : cluster.nodes()) {
+            Path file = node.config().file();
+            Files.write(file, lines, StandardOpenOption.APPEND);
+        }
+        restartAll();
+        awaitService("unusable");
+        cluster.node(2).awaitLog("log.retention.huors (did you mean log.retention.hours?)");
+    }
+}

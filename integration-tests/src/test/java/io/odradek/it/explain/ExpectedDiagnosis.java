@@ -1,0 +1,42 @@
+package io.odradek.it.explain;
+
+import io.odradek.tools.explain.Finding;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What makes an answer right.
+ *
+ * @param cause empty for no finding at all
+ * @param text part of that finding's text
+ * @param next part of its next steps
+ * @param alsoAllowed the other warnings and problems that are true of the situation; any further one is wrong
+ */
+record ExpectedDiagnosis(int status, String cause, String text, String next, Set<String> alsoAllowed) {
+
+    static ExpectedDiagnosis nothing() {
+        return passing("", "", "");
+    }
+
+    static ExpectedDiagnosis passing(String cause, String text, String next, String... alsoAllowed) {
+        return new ExpectedDiagnosis(0, cause, text, next, Set.of(alsoAllowed));
+    }
+
+    static ExpectedDiagnosis problem(String cause, String text, String next, String... alsoAllowed) {
+        return new ExpectedDiagnosis(2, cause, text, next, Set.of(alsoAllowed));
+    }
+
+    Optional<Finding> in(ExplainResult result) {
+        return result.findings().stream()
+                .filter(one -> one.cause().equals(cause)
+                        && one.text().contains(text)
+                        && String.join("\n", one.next()).contains(next))
+                .findFirst();
+    }
+
+    boolean isMetBy(ExplainResult result) {
+        return result.status() == status
+                && (cause.isEmpty() ? result.findings().isEmpty() : in(result).isPresent())
+                && result.alarms().stream().allMatch(one -> one.equals(cause) || alsoAllowed.contains(one));
+    }
+}

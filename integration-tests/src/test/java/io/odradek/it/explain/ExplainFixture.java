@@ -1,0 +1,247 @@
+package io.odradek.it.explain;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.NodeProcess;
+import io.odradek.it.cluster.Ports;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.disk.FailingDisk;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.jspecify.annotations.Nullable;
+
+/** Three nodes, and the means to break and mend them. Confined to the test's thread. */
+final class ExplainFixture implements AutoCloseable {
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    private final ProcessCluster cluster;
+    private final Map<String, String> addresses = new HashMap<>();
+    private final Deque<AutoCloseable> undo = new ArrayDeque<>();
+    private final List<String> topics = new ArrayList<>();
+
+    /**
+     * @param autoLeaderRebalance whether preferred replicas take over by themselves
+     */
+    ExplainFixture(boolean autoLeaderRebalance) throws IOException {
+        cluster = ProcessCluster.laidOut(
+                ClusterSpec.combined("explain", 3)
+                        .with("log.dirs", "{dir}/data,{dir}/more")
+                        .with("metadata.log.dir", "{dir}/metadata")
+                        .with(
+                                "listener.security.protocol.map",
+                                "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,LOGIN:SASL_PLAINTEXT")
+                        .with("inter.broker.listener.name", "INSIDE")
+                        .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .with("allow.everyone.if.no.acl.found", "true")
+                        .with("auto.create.topics.enable", "false")
+                        .with("auto.leader.rebalance.enable", Boolean.toString(autoLeaderRebalance))
+                        .with("offsets.topic.num.partitions", "3")
+                        .with("transaction.state.log.num.partitions", "3")
+                        .with("group.initial.rebalance.delay.ms", "0")
+                        .with("quota.window.num", "2")
+                        .with("replica.lag.time.max.ms", "6000")
+                        .withEnvironment(
+                                "KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + DegradedDisk.class.getName())
+                        .withEnvironment("CLASSPATH", classes(DegradedDisk.class) + ":" + classes(FailingDisk.class)),
+                Distribution.underTest());
+        for (NodeProcess node : cluster.nodes()) {
+            configure(node, Map.of());
+        }
+        cluster.format();
+        cluster.nodes().forEach(NodeProcess::start);
+    }
+
+    private static String classes(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation().getPath();
+    }
+
+    ProcessCluster cluster() {
+        return cluster;
+    }
+
+    Admin admin() {
+        return cluster.admin();
+    }
+
+    /** Where a node really listens. */
+    String address(int node, String listener) {
+        return addresses.computeIfAbsent(listener + node, _ -> "127.0.0.1:" + Ports.free());
+    }
+
+    private void configure(NodeProcess node, Map<String, String> advertised) throws IOException {
+        Map<String, String> settings = new TreeMap<>(node.config().properties());
+        for (String name : List.of("INSIDE", "OUTSIDE", "LOGIN")) {
+            String real = address(node.id(), name);
+            settings.merge("listeners", "," + name + "://" + real, String::concat);
+            settings.merge(
+                    "advertised.listeners", "," + name + "://" + advertised.getOrDefault(name, real), String::concat);
+        }
+        settings.put("metrics.listener", address(node.id(), "metrics"));
+        Files.write(
+                node.config().file(),
+                settings.entrySet().stream().map(Object::toString).toList());
+    }
+
+    /** Restarts a node with another address on one listener. */
+    void advertise(int id, String listener, String address) throws IOException {
+        NodeProcess node = cluster.node(id);
+        node.stop(TIMEOUT);
+        configure(node, Map.of(listener, address));
+        node.start();
+        awaitServing();
+        onScenarioEnd(() -> {
+            node.kill();
+            configure(node, Map.of());
+        });
+    }
+
+    /** A loopback port that is ours until the scene ends, and refuses connections. */
+    String refusingPort() throws IOException {
+        Socket socket = new Socket();
+        onScenarioEnd(socket);
+        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return "127.0.0.1:" + socket.getLocalPort();
+    }
+
+    /** One that takes connections and says nothing. */
+    String silentPort() throws IOException {
+        ServerSocket socket = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+        onScenarioEnd(socket);
+        return "127.0.0.1:" + socket.getLocalPort();
+    }
+
+    /** A topic until the scene ends; all partitions have these replicas. */
+    void topic(String name, int partitions, int minIsr, Integer... replicas) throws Exception {
+        var assignment = IntStream.range(0, partitions)
+                .boxed()
+                .collect(Collectors.toMap(index -> index, _ -> List.of(replicas)));
+        try {
+            admin().createTopics(
+                            List.of(new NewTopic(name, assignment).configs(Map.of("min.insync.replicas", "" + minIsr))))
+                    .all()
+                    .get();
+        } catch (ExecutionException e) {
+            // The client asks again after five seconds, when its first try may have succeeded.
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw e;
+            }
+        }
+        topics.add(name);
+        awaitIsr(name, replicas.length);
+    }
+
+    void awaitIsr(String topic, int size) {
+        cluster.awaitInSync(topic, size, TIMEOUT);
+    }
+
+    /** Gives the directory of partition 0 an ailment of {@link DegradedDisk}. */
+    void injectDiskFault(int node, String topic, String suffix, long value) throws IOException {
+        Path directory = Await.value(
+                "the folder of " + topic,
+                TIMEOUT,
+                () -> Stream.of("data", "more")
+                        .map(cluster.node(node).config().dir()::resolve)
+                        .filter(one -> Files.exists(one.resolve(topic + "-0")))
+                        .findAny());
+        Path marker = Files.writeString(Path.of(directory + suffix), Long.toString(value));
+        onScenarioEnd(() -> Files.deleteIfExists(marker));
+    }
+
+    void alter(ConfigResource.Type type, String name, String key, @Nullable String value) throws Exception {
+        var operation = new AlterConfigOp(
+                new ConfigEntry(key, value), value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET);
+        admin().incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(operation)))
+                .all()
+                .get();
+    }
+
+    /** What to do when the scene ends; the last comes first. */
+    void onScenarioEnd(AutoCloseable action) {
+        undo.push(action);
+    }
+
+    /** Ends a scene, and waits until the cluster is healthy. */
+    void reset() throws Exception {
+        undoAll();
+        cluster.nodes().stream().filter(node -> !node.alive()).forEach(NodeProcess::start);
+        awaitServing();
+        Await.until("the scene's topics are gone", TIMEOUT, () -> {
+            topics.retainAll(admin().listTopics().names().get());
+            admin().deleteTopics(topics).all().get();
+            return topics.isEmpty();
+        });
+        awaitBalanced();
+    }
+
+    void awaitServing() {
+        cluster.awaitWhole();
+        Await.until(
+                "every broker serves",
+                TIMEOUT,
+                () -> admin().describeLogDirs(List.of(1, 2, 3))
+                                .allDescriptions()
+                                .get()
+                                .size()
+                        == 3);
+    }
+
+    /** Waits until all replicas are in sync, and the preferred ones lead. */
+    void awaitBalanced() {
+        Await.until("all partitions are whole", TIMEOUT, () -> {
+            admin().electLeaders(ElectionType.PREFERRED, null).partitions().get();
+            Set<String> names = admin().listTopics(new ListTopicsOptions().listInternal(true))
+                    .names()
+                    .get();
+            return admin().describeTopics(names).allTopicNames().get().values().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .allMatch(one -> one.isr().size() == one.replicas().size()
+                            && one.replicas().getFirst().equals(one.leader()));
+        });
+    }
+
+    private void undoAll() {
+        try {
+            while (!undo.isEmpty()) {
+                undo.pop().close();
+            }
+        } catch (Exception e) {
+            throw new AssertionError("the scene could not be ended", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            undoAll();
+        } finally {
+            cluster.end();
+        }
+    }
+}

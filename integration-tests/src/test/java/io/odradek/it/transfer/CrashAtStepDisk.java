@@ -1,0 +1,77 @@
+package io.odradek.it.transfer;
+
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.NioDisk;
+import io.odradek.log.io.WrappedDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The real disk as a process leaves it that is killed: from some step on nothing is done. Syncs count as steps, and are spared. */
+final class CrashAtStepDisk extends WrappedDisk {
+
+    private final AtomicInteger steps = new AtomicInteger();
+    private final int last;
+
+    CrashAtStepDisk(int last) {
+        super(new NioDisk());
+        this.last = last;
+    }
+
+    static CrashAtStepDisk never() {
+        return new CrashAtStepDisk(Integer.MAX_VALUE);
+    }
+
+    int steps() {
+        return steps.get();
+    }
+
+    private void step() throws IOException {
+        if (steps.getAndIncrement() >= last) {
+            throw new IOException("killed");
+        }
+    }
+
+    @Override
+    public DiskFile open(Path path, Mode mode) throws IOException {
+        if (mode == Mode.CREATE) {
+            step();
+        }
+        return new WrappedDisk.File(super.open(path, mode)) {
+            @Override
+            public void write(ByteBuffer src, long position) throws IOException {
+                step();
+                super.write(src, position);
+            }
+
+            @Override
+            public void sync() throws IOException {
+                step();
+            }
+        };
+    }
+
+    @Override
+    public void createDirectories(Path directory) throws IOException {
+        step();
+        super.createDirectories(directory);
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        step();
+        super.rename(from, to);
+    }
+
+    @Override
+    public void delete(Path path) throws IOException {
+        step();
+        super.delete(path);
+    }
+
+    @Override
+    public void syncDirectory(Path directory) throws IOException {
+        step();
+    }
+}

@@ -1,0 +1,160 @@
+package io.odradek.it.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.NodeProcess;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.migrate.ApacheKafka;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/** The steps of docs/import.md, by the scripts. */
+final class TransferSteps {
+
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private TransferSteps() {}
+
+    /** Two log directories, and ACLs that hinder nobody. */
+    static ClusterSpec spec(String name, int nodes) {
+        return ApacheKafka.spec(name, nodes)
+                .with("log.dirs", "{dir}/data,{dir}/data2")
+                .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .with("super.users", "User:ANONYMOUS")
+                .with("log.cleaner.backoff.ms", "2000");
+    }
+
+    static ProcessCluster apache(ClusterSpec spec) {
+        return ProcessCluster.laidOut(
+                spec.withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+                ApacheKafka.distribution());
+    }
+
+    static ProcessCluster odradek(ClusterSpec spec) {
+        return ProcessCluster.laidOut(spec, Distribution.underTest());
+    }
+
+    static void transfer(String verb, ProcessCluster from, ProcessCluster to, String... more) {
+        to.nodes().forEach(node -> step(verb, from, node, "--survey").ok());
+        List<String> reports = to.nodes().stream()
+                .map(node -> step(verb, from, node, more).ok())
+                .toList();
+        System.out.println(reports.getLast());
+        assertEquals(
+                1,
+                reports.stream()
+                        .map(report -> report.lines().findFirst())
+                        .distinct()
+                        .count(),
+                "one fingerprint");
+    }
+
+    static Command.Result step(String verb, ProcessCluster from, NodeProcess node, String... more) {
+        return Command.script(
+                        Distribution.underTest(),
+                        "kafka-storage.sh",
+                        arguments(verb, from, node, more).toArray(String[]::new))
+                .run();
+    }
+
+    static List<String> arguments(String verb, ProcessCluster from, NodeProcess node, String... more) {
+        List<String> line = new ArrayList<>(List.of(
+                verb,
+                "--config",
+                node.config().file().toString(),
+                "--inventories",
+                node.config().dir().resolveSibling("inventories").toString()));
+        from.nodes().stream()
+                .filter(old -> old.id() == node.id())
+                .forEach(
+                        old -> line.addAll(List.of("--from", old.config().file().toString())));
+        line.addAll(List.of(more));
+        return line;
+    }
+
+    static void start(ProcessCluster cluster) {
+        cluster.nodes().forEach(NodeProcess::start);
+        cluster.awaitWhole();
+        awaitInSync(cluster);
+    }
+
+    static void awaitInSync(ProcessCluster cluster) {
+        Await.until(
+                "all replicas are in sync",
+                TIMEOUT,
+                () -> cluster.admin().describeCluster().nodes().get().size()
+                                == cluster.brokers().size()
+                        && ClusterContents.topics(cluster.admin()).stream()
+                                .flatMap(topic -> topic.partitions().stream())
+                                .allMatch(partition -> partition.leader() != null
+                                        && partition.isr().size()
+                                                == partition.replicas().size()));
+    }
+
+    static void stop(ProcessCluster cluster) {
+        cluster.nodes().stream().filter(NodeProcess::alive).forEach(NodeProcess::terminate);
+        cluster.nodes().forEach(node -> node.waitForExit(TIMEOUT));
+    }
+
+    static void verify(ProcessCluster source, ProcessCluster target, String... more) {
+        String[] line = Stream.concat(
+                        Stream.of(
+                                "--source-bootstrap-server",
+                                source.bootstrap(),
+                                "--target-bootstrap-server",
+                                target.bootstrap(),
+                                "--same-offsets"),
+                        Stream.of(more))
+                .toArray(String[]::new);
+        System.out.println(Command.script(Distribution.underTest(), "kafka-verify-mirror.sh", line)
+                .within(TIMEOUT)
+                .run()
+                .ok());
+    }
+
+    static Map<Path, String> files(ProcessCluster cluster) throws IOException {
+        Map<Path, String> files = new TreeMap<>();
+        for (NodeProcess node : cluster.nodes()) {
+            files.putAll(files(node.config().dir(), true));
+        }
+        return files;
+    }
+
+    /** The checksum of every file, and if asked when it was written. */
+    static Map<Path, String> files(Path root, boolean withModifiedTime) throws IOException {
+        Map<Path, String> files = new TreeMap<>();
+        try (Stream<Path> tree = Files.walk(root)) {
+            for (Path file : tree.filter(Files::isRegularFile).toList()) {
+                CRC32C sum = new CRC32C();
+                sum.update(Files.readAllBytes(file));
+                files.put(
+                        file,
+                        Files.size(file) + "/" + sum.getValue() + (withModifiedTime ? "/" + Files.getLastModifiedTime(file) : ""));
+            }
+        }
+        return files;
+    }
+
+    static void delete(Path root) throws IOException {
+        if (Files.exists(root)) {
+            try (Stream<Path> tree = Files.walk(root)) {
+                for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
+            }
+        }
+    }
+}

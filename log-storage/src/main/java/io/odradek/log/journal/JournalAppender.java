@@ -1,0 +1,96 @@
+package io.odradek.log.journal;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Writes entries one behind the other, in whole blocks: a block that is half full is written again
+ * with what it had. What was added survives a power cut once {@link #commit} returns. Confined to
+ * the journal's one writer.
+ */
+final class JournalAppender {
+    private static final int BUFFER_BYTES = 512 << 10;
+    private static final byte[] ZEROS = new byte[Disk.BLOCK_BYTES];
+
+    private final DiskFile file;
+    private final int partBytes;
+    private final ByteBuffer buffer;
+
+    /** Where in the file the buffer begins. */
+    private long start;
+
+    private long partEnd;
+    private int used;
+    private boolean unwritten;
+    private boolean unsynced;
+
+    JournalAppender(DiskFile file, int partBytes) {
+        this.file = file;
+        this.partBytes = partBytes;
+        int capacity = Math.min(BUFFER_BYTES, partBytes);
+        this.buffer = ByteBuffer.allocateDirect(capacity + Disk.BLOCK_BYTES).alignedSlice(Disk.BLOCK_BYTES);
+    }
+
+    /** Whether the part has room for it. */
+    boolean fits(Piece piece) {
+        return start + used + JournalEntry.HEADER_BYTES + piece.length() <= partEnd;
+    }
+
+    void beginPart(long at) throws IOException {
+        write();
+        start = at;
+        partEnd = at + partBytes;
+        used = 0;
+    }
+
+    /**
+     * Copies a piece that {@link #fits} from the page cache. One that its file no longer has is left
+     * out: its log was truncated meanwhile, and makes nothing of this flush.
+     */
+    void add(Piece piece) throws IOException {
+        int size = JournalEntry.HEADER_BYTES + piece.length();
+        if (used + size > buffer.capacity()) {
+            write();
+        }
+        int from = used + JournalEntry.HEADER_BYTES;
+        ByteBuffer bytes = buffer.slice(from, piece.length());
+        while (bytes.hasRemaining()) {
+            if (piece.file().read(bytes, (long) piece.position() + bytes.position()) < 0) {
+                return;
+            }
+        }
+        int checksum = JournalEntry.checksum(buffer, from, piece.length());
+        new JournalEntry(piece.ticket(), piece.baseOffset(), piece.position(), piece.length(), checksum).write(buffer, used);
+        used += size;
+        unwritten = true;
+    }
+
+    void commit() throws IOException {
+        write();
+        if (unsynced) {
+            file.sync();
+            unsynced = false;
+        }
+    }
+
+    private void write() throws IOException {
+        if (!unwritten) {
+            return;
+        }
+        int end = Math.ceilDiv(used, Disk.BLOCK_BYTES) * Disk.BLOCK_BYTES;
+        buffer.put(used, ZEROS, 0, end - used);
+        file.write(buffer.slice(0, end), start);
+        unwritten = false;
+        unsynced = true;
+        int full = used / Disk.BLOCK_BYTES * Disk.BLOCK_BYTES;
+        buffer.put(0, buffer, full, used - full);
+        start += full;
+        used -= full;
+    }
+
+    void close() throws IOException {
+        file.close();
+    }
+}

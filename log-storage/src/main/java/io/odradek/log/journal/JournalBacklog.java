@@ -1,0 +1,145 @@
+package io.odradek.log.journal;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an earlier process left in the journal. It is read when a log first asks, and eight bytes of
+ * memory are kept for each entry. Thread-safe: one lock around that reading, after which nothing
+ * changes.
+ */
+final class JournalBacklog {
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    /** Twice the largest journal; what lies beyond is nobody's. */
+    private static final long FILE_BYTES_MAX = Integer.MAX_VALUE - CHUNK_BYTES;
+
+    private final Disk disk;
+    private final Path path;
+    private @Nullable Map<SegmentKey, EntryLocations> index;
+
+    private record SegmentKey(long ticket, long baseOffset) {}
+
+    /** The entries of one segment: each one's position in it in the upper half of a number, that in the journal below. */
+    private static final class EntryLocations {
+        long[] all = new long[4];
+        int count;
+        long end;
+
+        void add(JournalEntry entry, long at) {
+            if (count == all.length) {
+                all = Arrays.copyOf(all, count * 2);
+            }
+            all[count++] = (long) entry.position() << Integer.SIZE | at;
+            end = Math.max(end, (long) entry.position() + entry.length());
+        }
+
+        int position(int i) {
+            return (int) (all[i] >>> Integer.SIZE);
+        }
+
+        int inJournal(int i) {
+            return (int) all[i];
+        }
+    }
+
+    JournalBacklog(Disk disk, Path path) {
+        this.disk = disk;
+        this.path = path;
+    }
+
+    /** See {@link Journal#replay}. */
+    void replay(long ticket, long baseOffset, int from, Journal.Sink sink) throws IOException {
+        EntryLocations locations = index().get(new SegmentKey(ticket, baseOffset));
+        if (locations == null || locations.end <= from) {
+            return;
+        }
+        ByteBuffer buffer = ByteBuffer.allocate(JournalEntry.HEADER_BYTES + JournalEntry.LENGTH_MAX);
+        int next = from;
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            for (int i = 0; i < locations.count && locations.position(i) <= next; i++) {
+                if (i + 1 < locations.count && locations.position(i + 1) <= next) {
+                    continue;
+                }
+                JournalEntry entry = read(file, locations.inJournal(i), buffer);
+                if (entry == null || entry.position() + entry.length() <= next) {
+                    return;
+                }
+                if (!sink.take(buffer.position(JournalEntry.HEADER_BYTES + next - entry.position()), next)) {
+                    return;
+                }
+                next = entry.position() + entry.length();
+            }
+        }
+    }
+
+    /** See {@link Journal#backlogEnd}. */
+    long end(long ticket, long baseOffset) throws IOException {
+        EntryLocations locations = index().get(new SegmentKey(ticket, baseOffset));
+        return locations == null ? 0 : locations.end;
+    }
+
+    private static @Nullable JournalEntry read(DiskFile file, int at, ByteBuffer buffer) throws IOException {
+        fill(file, at, buffer.clear().limit(JournalEntry.HEADER_BYTES));
+        JournalEntry entry = JournalEntry.read(buffer, 0);
+        if (entry == null) {
+            return null;
+        }
+        fill(file, at, buffer.clear().limit(JournalEntry.HEADER_BYTES + entry.length()));
+        return entry.isIntact(buffer, 0) ? entry : null;
+    }
+
+    private synchronized Map<SegmentKey, EntryLocations> index() throws IOException {
+        Map<SegmentKey, EntryLocations> known = index;
+        if (known == null) {
+            known = new HashMap<>();
+            try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+                scan(file, known);
+            } catch (NoSuchFileException none) {
+                // A log takes its ticket before the file is made.
+            }
+            known.values().forEach(locations -> Arrays.sort(locations.all, 0, locations.count));
+            index = known;
+        }
+        return known;
+    }
+
+    /** Where no entry stands, the next may begin with a block, as every part of the ring does. */
+    private static void scan(DiskFile file, Map<SegmentKey, EntryLocations> found) throws IOException {
+        long size = Math.min(file.size(), FILE_BYTES_MAX);
+        ByteBuffer chunk =
+                ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, size)).limit(0);
+        long chunkAt = 0;
+        for (long at = 0; at < size; ) {
+            if (Math.min(size, at + JournalEntry.HEADER_BYTES + JournalEntry.LENGTH_MAX) > chunkAt + chunk.limit()) {
+                chunkAt = at;
+                fill(file, at, chunk.clear());
+            }
+            JournalEntry entry = JournalEntry.read(chunk, (int) (at - chunkAt));
+            if (entry != null && entry.isIntact(chunk, (int) (at - chunkAt))) {
+                found.computeIfAbsent(new SegmentKey(entry.ticket(), entry.baseOffset()), _ -> new EntryLocations())
+                        .add(entry, at);
+                at += JournalEntry.HEADER_BYTES + entry.length();
+            } else {
+                at = (at / Disk.BLOCK_BYTES + 1) * Disk.BLOCK_BYTES;
+            }
+        }
+    }
+
+    private static void fill(DiskFile file, long at, ByteBuffer buffer) throws IOException {
+        while (buffer.hasRemaining()) {
+            if (file.read(buffer, at + buffer.position()) < 0) {
+                break;
+            }
+        }
+        buffer.flip();
+    }
+}

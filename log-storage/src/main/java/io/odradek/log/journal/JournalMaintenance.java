@@ -1,0 +1,195 @@
+package io.odradek.log.journal;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
+import io.odradek.log.io.OpenFilesException;
+import io.odradek.log.io.Fsync;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes room in the journal beside its writer: lets the file grow, and syncs the segments whose
+ * entries are the next to be written over. One step at a time, on I/O threads. Thread-safe: one
+ * lock around the ring, which is never held while a disk works.
+ */
+final class JournalMaintenance {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalMaintenance.class);
+
+    /** A journal takes this part of what is free on its disk, at most. */
+    private static final int FREE_SPACE_DIVISOR = 64;
+
+    private static final int ZEROS_BYTES = 256 << 10;
+
+    private final Disk disk;
+    private final Path directory;
+    private final Path path;
+    private final int bytesMax;
+    private final Executor io;
+    private final Consumer<IOException> onFailure;
+    private @Nullable JournalRing ring;
+    private boolean running;
+    private boolean stopped;
+
+    /** 0 until the file has its first part. */
+    private volatile int partBytes;
+
+    JournalMaintenance(Disk disk, Path directory, Path path, int bytesMax, Executor io, Consumer<IOException> onFailure) {
+        this.disk = disk;
+        this.directory = directory;
+        this.path = path;
+        this.bytesMax = bytesMax;
+        this.io = io;
+        this.onFailure = onFailure;
+    }
+
+    int partBytes() {
+        return partBytes;
+    }
+
+    /** See {@link JournalRing#advance}. */
+    synchronized long advance() {
+        return ring == null || stopped ? -1 : ring.advance();
+    }
+
+    /** See {@link JournalRing#noteWritten}. */
+    synchronized void noteWritten(Piece piece) {
+        if (ring != null) {
+            ring.noteWritten(piece.segment(), piece.length());
+        }
+    }
+
+    /** See {@link JournalRing#noteSegmentSynced}. */
+    synchronized void noteSegmentSynced(Path segment) {
+        if (ring != null) {
+            ring.noteSegmentSynced(segment);
+        }
+    }
+
+    /** See {@link JournalRing#unsynced}. */
+    synchronized List<Path> unsynced() {
+        return ring == null ? List.of() : ring.unsynced();
+    }
+
+    /** Has done what there is to do; what a full disk refused is tried again. */
+    void wake() {
+        synchronized (this) {
+            if (running || stopped || (ring != null && ring.toPrepare() < 0 && !ring.needsSync())) {
+                return;
+            }
+            running = true;
+        }
+        io.execute(this::work);
+    }
+
+    /** No segment counts as synced from now on, and no part is written over. */
+    synchronized void stop() {
+        stopped = true;
+    }
+
+    private void work() {
+        boolean done = false;
+        try {
+            done = step();
+        } catch (DiskFullException | OpenFilesException later) {
+            // Logs flush their own files meanwhile.
+        } catch (IOException e) {
+            onFailure.accept(e);
+        }
+        synchronized (this) {
+            running = false;
+        }
+        if (done) {
+            wake();
+        }
+    }
+
+    private boolean step() throws IOException {
+        JournalRing currentRing;
+        long growAt;
+        Path segment;
+        synchronized (this) {
+            if (stopped) {
+                return false;
+            }
+            currentRing = ring;
+            growAt = currentRing == null ? 0 : currentRing.toPrepare();
+            segment = currentRing == null || growAt >= 0 ? null : currentRing.toSync();
+        }
+        if (currentRing == null) {
+            return begin();
+        }
+        if (segment != null) {
+            Fsync.byPath(disk, segment);
+            synchronized (this) {
+                currentRing.synced();
+            }
+        } else if (growAt >= 0) {
+            grow(currentRing, growAt);
+        }
+        return true;
+    }
+
+    private boolean begin() throws IOException {
+        int bytes = JournalRing.partBytes(Math.min(bytesMax, disk.usableBytes(directory) / FREE_SPACE_DIVISOR));
+        if (bytes == 0) {
+            return false;
+        }
+        try {
+            disk.open(path, Disk.Mode.CREATE).close();
+            fill(0, bytes);
+        } catch (DiskFullException | OpenFilesException later) {
+            return false;
+        } catch (IOException e) {
+            // Some file systems refuse direct writes only now. A disk that is broken tells the logs so, too.
+            LOG.warn("Flushes in {} go without a journal, and are slower: {}", directory, e.toString());
+            stop();
+            return false;
+        }
+        disk.syncDirectory(directory);
+        var newRing = new JournalRing(bytes);
+        newRing.prepared();
+        synchronized (this) {
+            ring = newRing;
+        }
+        partBytes = bytes;
+        return true;
+    }
+
+    private void grow(JournalRing currentRing, long at) throws IOException {
+        boolean grown = false;
+        try {
+            if (disk.usableBytes(directory) / FREE_SPACE_DIVISOR >= currentRing.partBytes()) {
+                fill(at, currentRing.partBytes());
+                grown = true;
+            }
+        } catch (DiskFullException full) {
+            // The ring stays smaller.
+        }
+        synchronized (this) {
+            if (grown) {
+                currentRing.prepared();
+            } else {
+                currentRing.stopGrowing();
+            }
+        }
+    }
+
+    /** Blocks that were written once take records without a word to the file system's own journal. */
+    private void fill(long from, int bytes) throws IOException {
+        ByteBuffer zeros = ByteBuffer.allocate(Math.min(ZEROS_BYTES, bytes));
+        try (DiskFile file = disk.open(path, Disk.Mode.BLOCKS)) {
+            for (int at = 0; at < bytes; at += zeros.capacity()) {
+                file.write(zeros.clear().limit(Math.min(zeros.capacity(), bytes - at)), from + at);
+            }
+            file.sync();
+        }
+    }
+}

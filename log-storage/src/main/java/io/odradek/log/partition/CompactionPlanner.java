@@ -1,0 +1,52 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.clean.CleanPlan;
+import io.odradek.log.clean.CleanRules;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gathers the numbers that {@link CleanPlan} decides by. Stateless; runs on the log's shard. */
+final class CompactionPlanner {
+
+    /** How soon what a flush or checkpoint has to save first may be there. */
+    private static final long SAVED_SOON_MS = 1000;
+
+    private CompactionPlanner() {}
+
+    static CleanPlan.Decision plan(LogState parts, SegmentRoller roll, CleanRules rules, long highWatermark, long nowMs)
+            throws IOException {
+        boolean hasMaxLag = rules.lagMaxMs() < Long.MAX_VALUE;
+        long activeMs = hasMaxLag ? roll.firstRecordMs() : -1;
+        if (activeMs >= 0 && nowMs - activeMs > rules.lagMaxMs()) {
+            roll.roll(nowMs);
+            activeMs = -1;
+        }
+        if (!parts.epochs.isSaved()) {
+            // Some may be known from their batches alone, and those could go.
+            return new CleanPlan.NotYet(nowMs + SAVED_SOON_MS);
+        }
+        int interval = parts.config.indexIntervalBytes();
+        long from = Math.max(parts.cleaned.cleanedTo(), parts.offsets.logStart());
+        parts.producers.committed(highWatermark);
+        long decided = Math.min(highWatermark, parts.producers.firstUndecidedOffset());
+        long limit = Math.min(decided, parts.offsets.flushed());
+        List<CleanPlan.Sealed> sealed = new ArrayList<>();
+        for (int i = 0; i + 1 < parts.segments.count(); i++) {
+            sealed.add(parts.segments.sealed(i, interval));
+        }
+        long oldestDirtyMs = -1;
+        for (int i = 0; hasMaxLag && oldestDirtyMs < 0 && i < sealed.size(); i++) {
+            if (sealed.get(i).endOffset() > from) {
+                oldestDirtyMs = parts.segments.get(i, interval).firstTimestamp();
+            }
+        }
+        CleanPlan.Decision decision = CleanPlan.decide(
+                sealed, from, limit, oldestDirtyMs, parts.config.delivery().applyTo(rules), nowMs);
+        decision = parts.gate.apply(decision, from, Math.min(highWatermark, parts.offsets.flushed()), nowMs);
+        if (decision instanceof CleanPlan.NotYet(long recheckAtMs) && activeMs >= 0) {
+            return new CleanPlan.NotYet(Math.min(recheckAtMs, activeMs + rules.lagMaxMs() + 1));
+        }
+        return decision;
+    }
+}

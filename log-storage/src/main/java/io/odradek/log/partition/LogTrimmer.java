@@ -1,0 +1,209 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.io.Invariants;
+import io.odradek.log.segment.Segment;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Takes away from either end of a log. Confined to it. */
+final class LogTrimmer {
+
+    private final LogState parts;
+    private final SegmentRoller roll;
+    private final RetentionChecker retentionChecker = new RetentionChecker();
+
+    LogTrimmer(LogState parts, SegmentRoller roll) {
+        this.parts = parts;
+        this.roll = roll;
+    }
+
+    private long end() {
+        return parts.segments.end();
+    }
+
+    private int interval() {
+        return parts.config.indexIntervalBytes();
+    }
+
+    /** See {@link PartitionLog#isReadyToTruncate}. */
+    boolean isReadyFor(long offset) throws LogException {
+        parts.health.requireUsable();
+        if (parts.segments.active().baseOffset() < offset || !parts.snapshots.mayExistAbove(offset)) {
+            return true;
+        }
+        try {
+            begin(offset);
+            var _ = parts.snapshots.deleteAbove(offset); // The directory is synced while this is pending.
+            return false;
+        } catch (IOException e) {
+            throw parts.health.failed(e, "prepare to truncate");
+        }
+    }
+
+    /** See {@link PartitionLog#truncateTo}. */
+    long truncateTo(long offset) throws LogException {
+        parts.health.requireUsable();
+        if (offset >= end()) {
+            return end();
+        }
+        if (offset < parts.segments.baseOffset(0)) {
+            truncateFullyAndStartAt(offset);
+            return end();
+        }
+        try {
+            begin(offset);
+            deleteSnapshotsAbove(offset, removesLastSegment(offset));
+            while (removesLastSegment(offset)) {
+                removeLastSegment();
+            }
+            parts.segments.active().truncateTo(offset);
+            afterTruncation();
+            return end();
+        } catch (IOException e) {
+            throw parts.health.failed(e, "truncate");
+        }
+    }
+
+    /** The first segment is emptied instead: replacing it would make the event loop wait for an fsync. */
+    private boolean removesLastSegment(long offset) {
+        return parts.segments.count() > 1 && parts.segments.active().baseOffset() >= offset;
+    }
+
+    private void begin(long offset) throws IOException {
+        parts.truncation.begin(parts.segments.active());
+        if (parts.swap != null) {
+            parts.swap.withdraw();
+            parts.swap = null;
+        }
+        parts.cleaned.beforeTruncate(offset);
+        parts.gate.retry();
+    }
+
+    /**
+     * They vouch for a recovery point that is about to become a lie. Recovery finds that out in the
+     * segment where a snapshot stands, which no longer reaches so far. It does not look at segments
+     * before, so when some of these may go, the snapshots must be gone for good.
+     */
+    private void deleteSnapshotsAbove(long offset, boolean segmentsFollow) throws IOException {
+        if (parts.snapshots.deleteAbove(offset) && segmentsFollow) {
+            parts.disk.syncDirectory(parts.directory);
+        }
+    }
+
+    private void removeLastSegment() throws IOException {
+        long end = parts.segments.removeLast();
+        // Not the snapshot that stands where the log ends now.
+        Segment.deleteFiles(parts.disk, parts.directory, end, "");
+        parts.segments.activate(interval(), end);
+        parts.dirty.sealed.remove(parts.segments.active());
+    }
+
+    private void afterTruncation() throws IOException {
+        long end = end();
+        if (end < parts.offsets.logStart()) {
+            parts.startMarker.clear();
+        }
+        long base = parts.segments.active().baseOffset();
+        SegmentChecksums.read(parts.disk, parts.directory, base).truncated();
+        parts.offsets.truncatedTo(end);
+        parts.segments.truncated();
+        parts.cleaned.beforeTruncate(end);
+        parts.epochs.truncateTo(end);
+        var _ = parts.segments.active().firstTimestamp(); // An append reads nothing.
+        // A new leader has its followers cut a few batches, while everyone waits.
+        if (!parts.producers.rollBack(end)) {
+            ProducerReplay.restore(parts, end, roll.activeSinceMs());
+        }
+    }
+
+    /** See {@link PartitionLog#truncateFullyAndStartAt}. */
+    void truncateFullyAndStartAt(long offset) throws LogException {
+        restart(offset, offset);
+    }
+
+    /** Empties the log: its segment begins at {@code offset}, and it is readable from {@code start}. */
+    private void restart(long offset, long start) throws LogException {
+        parts.health.requireUsable();
+        try {
+            begin(offset);
+            parts.ticket.abandon();
+
+            boolean several = parts.segments.count() > 1;
+            Segment last = parts.segments.active();
+            boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();
+            if (start > 0 && start >= parts.offsets.logStart() && (!ahead || parts.startMarker.offset() >= 0)) {
+                // A crash may neither bring back an older marker nor forget the start.
+                parts.startMarker.advance(start, parts.startMarker.generation());
+            } else {
+                parts.startMarker.clear();
+            }
+            deleteSnapshotsAbove(-1, several);
+            while (parts.segments.count() > 1) {
+                Segment.deleteFiles(parts.disk, parts.directory, parts.segments.removeLast());
+            }
+            if (several) { // What a crash leaves of a log begins where the log began.
+                parts.disk.syncDirectory(parts.directory);
+            }
+            Segment.deleteFiles(parts.disk, parts.directory, parts.segments.removeLast());
+            if (several || !ahead) {
+                // Records may not come back without their epochs, nor a name behind the new one.
+                parts.disk.syncDirectory(parts.directory);
+            }
+            parts.dirty.sealed.clear();
+            parts.epochs.clear();
+            EpochCheckpoint.delete(parts.disk, parts.directory);
+            parts.segments.add(Segment.create(parts.disk, parts.directory, offset, interval()));
+            parts.producers.clear();
+            parts.offsets.restartedAt(offset);
+            parts.offsets.startedAt(start);
+        } catch (IOException e) {
+            throw parts.health.failedPermanently(e, "restart");
+        }
+    }
+
+    /** Lets an empty log take a batch that begins at {@code base}, below its start. The start stays, also after a crash. */
+    void prepareAppendBelowStart(long base) throws LogException {
+        restart(base, parts.offsets.logStart());
+    }
+
+    /** See {@link PartitionLog#advanceLogStart}. */
+    SegmentDeletion advanceLogStart(long offset, long nowMs) throws LogException {
+        parts.health.requireUsable();
+        Invariants.check(offset <= end(), "the log cannot start beyond its end", offset, end());
+        List<Long> deleted = new ArrayList<>();
+        List<Segment> open = new ArrayList<>();
+        if (offset > parts.offsets.logStart()) {
+            parts.offsets.startedAt(offset);
+            parts.epochs.startAt(offset);
+            try {
+                if (offset == end()) {
+                    // Where not even a file can begin, the active segment stays and the others go.
+                    var _ = OptionalWrites.tryWrite(() -> roll.rollToDelete(nowMs));
+                }
+                while (parts.segments.count() > 1 && parts.segments.baseOffset(1) <= offset) {
+                    deleted.add(parts.segments.removeFirst(open));
+                }
+                parts.dirty.sealed.removeAll(open);
+                parts.snapshots.deleteBelow(parts.segments.baseOffset(0), deleted);
+            } catch (IOException e) {
+                throw parts.health.failed(e, "advance the start of");
+            }
+        }
+        return new SegmentDeletion(parts, deleted, open);
+    }
+
+    /** See {@link PartitionLog#retentionStartOffset}. */
+    long startUnder(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
+        parts.health.requireUsable();
+        try {
+            int due = retentionChecker.expiredSegments(parts.segments, retention, highWatermark, nowMs, parts.config, thorough);
+            if (due == 0) {
+                return parts.offsets.logStart();
+            }
+            return Math.max(parts.segments.endOffset(due - 1), parts.offsets.logStart());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "look for old segments of");
+        }
+    }
+}

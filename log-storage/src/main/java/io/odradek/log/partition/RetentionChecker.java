@@ -1,0 +1,86 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.batch.DeliveryHeader;
+import java.io.IOException;
+import java.util.function.LongPredicate;
+
+/**
+ * Finds how much of a log is to go. Remembers how young the oldest segment is, so that a look at a
+ * log of which nothing is due opens no file.
+ */
+final class RetentionChecker {
+    private static final long NONE = -1;
+
+    private long oldestBase = NONE;
+    private long oldestEnd = NONE;
+    private long oldestMaxTimestampMs;
+
+    /** How many segments, from the oldest, are to go; none that reaches beyond the watermark. */
+    int expiredSegments(
+            SegmentList segments,
+            Retention retention,
+            long highWatermark,
+            long nowMs,
+            LogConfig config,
+            boolean thorough)
+            throws IOException {
+        int indexIntervalBytes = config.indexIntervalBytes();
+        if (retention.isForever()) {
+            return 0;
+        }
+        long remainingBytes = retention.maxBytes() < 0 ? 0 : segments.sizeInBytes(indexIntervalBytes);
+        int expired = 0;
+        while (expired < segments.count()
+                && segments.endOffset(expired) <= highWatermark
+                && segments.endOffset(expired) > segments.baseOffset(expired)) {
+            if (retention.maxBytes() >= 0) {
+                remainingBytes -= segments.sizeInBytes(expired, indexIntervalBytes);
+            }
+            if (!retention.exceedsSize(remainingBytes) && !isTooOld(segments, expired, retention, nowMs, config, thorough)) {
+                break;
+            }
+            expired++;
+        }
+        return expired;
+    }
+
+    private boolean isTooOld(
+            SegmentList segments, int i, Retention retention, long nowMs, LogConfig config, boolean thorough)
+            throws IOException {
+        if (retention.maxAgeMs() < 0) {
+            return false;
+        }
+        long newestMs = newestTimestampMs(segments, i, nowMs, config.indexIntervalBytes());
+        LongPredicate expiredWith =
+                headerMs -> retention.isTooOld(config.delivery().dueMs(newestMs, headerMs), nowMs);
+        if (!expiredWith.test(DeliveryHeader.NONE)) {
+            return false;
+        }
+        // The segment is read only if a header could change the result.
+        return expiredWith.test(Long.MAX_VALUE)
+                || expiredWith.test(segments.deliveries(i)
+                        .latestMs((int) segments.sizeInBytes(i, config.indexIntervalBytes()), thorough));
+    }
+
+    /**
+     * A segment without any timestamp, as clients before 0.10 leave it, is as young as its file; if
+     * the disk cannot tell, as the first look at it since it takes no more.
+     */
+    private long newestTimestampMs(SegmentList segments, int i, long nowMs, int indexIntervalBytes) throws IOException {
+        boolean sealed = i + 1 < segments.count();
+        long base = segments.baseOffset(i);
+        long end = segments.endOffset(i);
+        if (sealed && base == oldestBase && end == oldestEnd) {
+            return oldestMaxTimestampMs;
+        }
+        long stamped = segments.maxTimestamp(i, indexIntervalBytes);
+        long newest =
+                stamped < 0 ? segments.get(i, indexIntervalBytes).writtenMs().orElse(nowMs) : stamped;
+        if (sealed) {
+            oldestBase = base;
+            oldestEnd = end;
+            oldestMaxTimestampMs = newest;
+        }
+        return newest;
+    }
+}

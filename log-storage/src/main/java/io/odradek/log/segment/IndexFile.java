@@ -1,0 +1,220 @@
+package io.odradek.log.segment;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.Invariants;
+import io.odradek.log.io.SharedFile;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file of entries of one size, to which entries are only added. New entries wait in memory and
+ * reach the file a few kilobytes at a time, so that an append to the log costs no system call here;
+ * what a crash loses is rebuilt from the log. Confined.
+ */
+final class IndexFile {
+
+    private static final int TAIL_BYTES = 4096;
+    private static final int PAGE_ENTRIES = 256;
+
+    /** Of the indexes that every segment has. */
+    static final int PAGE_BYTES_MAX = PAGE_ENTRIES * TimeIndex.ENTRY_BYTES;
+
+    private final Disk disk;
+
+    /** Asked when the file is opened: paths that are kept would be a tenth of what a log at rest takes. */
+    private final Supplier<Path> path;
+
+    private final int entryBytes;
+    private @Nullable SharedFile file;
+    private int written;
+    private @Nullable ByteBuffer tail;
+    private @Nullable ByteBuffer page;
+    private int pageFirst;
+
+    /** {@code written} entries are in the file already. */
+    private IndexFile(Disk disk, Supplier<Path> path, int entryBytes, int written) {
+        this.disk = disk;
+        this.path = path;
+        this.entryBytes = entryBytes;
+        this.written = written;
+    }
+
+    /** For a new segment; the file appears with the first {@link #writeTail}. */
+    static IndexFile fresh(Disk disk, Supplier<Path> path, int entryBytes) {
+        return new IndexFile(disk, path, entryBytes, 0);
+    }
+
+    /**
+     * Whatever the file holds: a missing file has no entries, a torn entry at the end is left out.
+     */
+    static IndexFile existing(Disk disk, Supplier<Path> path, int entryBytes) throws IOException {
+        IndexFile entries = new IndexFile(disk, path, entryBytes, 0);
+        try {
+            SharedFile shared = new SharedFile(disk.open(path.get(), Disk.Mode.READ_WRITE));
+            entries.file = shared;
+            entries.written = (int) (shared.file().size() / entryBytes);
+        } catch (NoSuchFileException missing) {
+            return entries;
+        } catch (IOException e) {
+            entries.closeHandle();
+            throw e;
+        }
+        return entries;
+    }
+
+    Path path() {
+        return path.get();
+    }
+
+    int count() {
+        return written + (tail == null ? 0 : tail.position() / entryBytes);
+    }
+
+    /** The place for one more entry; the caller puts exactly one. */
+    ByteBuffer slot() {
+        ByteBuffer buffer = tail;
+        if (buffer == null) {
+            buffer = ByteBuffer.allocate(TAIL_BYTES / 8);
+        } else if (buffer.remaining() < entryBytes) {
+            buffer = ByteBuffer.allocate(buffer.capacity() * 2).put(buffer.flip());
+        }
+        tail = buffer;
+        return buffer;
+    }
+
+    /** Whether {@link #writeTail} is due. */
+    boolean isTailFull() {
+        return tail != null && tail.position() >= TAIL_BYTES - entryBytes;
+    }
+
+    /** Writes the waiting entries; creates the file if there is none. Not durable until synced. */
+    void writeTail() throws IOException {
+        ByteBuffer buffered = tail;
+        DiskFile target = open().file();
+        if (buffered != null && buffered.position() > 0) {
+            int entries = buffered.position() / entryBytes;
+            target.write(buffered.duplicate().flip(), (long) written * entryBytes);
+            written += entries;
+        }
+        tail = null;
+    }
+
+    long longAt(int entry, int at) throws IOException {
+        ByteBuffer buffered = tail;
+        if (entry >= written && buffered != null) {
+            return buffered.getLong((entry - written) * entryBytes + at);
+        }
+        return page(entry).getLong((entry - pageFirst) * entryBytes + at);
+    }
+
+    int intAt(int entry, int at) throws IOException {
+        ByteBuffer buffered = tail;
+        if (entry >= written && buffered != null) {
+            return buffered.getInt((entry - written) * entryBytes + at);
+        }
+        return page(entry).getInt((entry - pageFirst) * entryBytes + at);
+    }
+
+    /** Something about an entry, by its number. */
+    interface EntryPredicate {
+        boolean test(int entry) throws IOException;
+    }
+
+    /**
+     * How many entries have a property that none has behind one without it. The search begins at the page in memory, for
+     * readers go on where they stopped.
+     */
+    int countLeading(EntryPredicate predicate) throws IOException {
+        int low = 0;
+        int high = count();
+        if (page != null) {
+            int last = pageFirst + page.limit() / entryBytes - 1;
+            for (int near : new int[] {pageFirst, last, last + PAGE_ENTRIES}) {
+                if (near < high && predicate.test(near)) {
+                    low = near + 1;
+                } else {
+                    high = Math.min(high, near);
+                }
+            }
+        }
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (predicate.test(middle)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private ByteBuffer page(int entry) throws IOException {
+        Invariants.check(entry >= 0 && entry < written, "no such index entry", entry, written);
+        ByteBuffer cached = page;
+        if (cached != null && entry >= pageFirst && entry < pageFirst + cached.limit() / entryBytes) {
+            return cached;
+        }
+        int first = entry - entry % PAGE_ENTRIES;
+        int entries = Math.min(PAGE_ENTRIES, written - first);
+        NonBlockingReader.beforeRead(open(), (long) first * entryBytes, entries * entryBytes);
+        ByteBuffer fresh = cached == null ? ByteBuffer.allocate(PAGE_ENTRIES * entryBytes) : cached;
+        page = null;
+        fresh.clear().limit(entries * entryBytes);
+        DiskFile source = open().file();
+        while (fresh.hasRemaining()) {
+            if (source.read(fresh, (long) first * entryBytes + fresh.position()) < 0) {
+                throw new EOFException(path() + " ends before its entry " + entry);
+            }
+        }
+        fresh.flip();
+        page = fresh;
+        pageFirst = first;
+        return fresh;
+    }
+
+    /** Drops every entry from number {@code entries} on. */
+    void truncate(int entries) throws IOException {
+        ByteBuffer buffered = tail;
+        if (buffered != null && entries >= written) {
+            buffered.position((entries - written) * entryBytes);
+            return;
+        }
+        tail = null;
+        page = null;
+        if (entries < written || file != null) {
+            open().file().truncate((long) entries * entryBytes);
+        }
+        written = Math.min(written, entries);
+    }
+
+    boolean isOpen() {
+        return file != null;
+    }
+
+    /** The open file, opening or creating it if need be; the caller does not own it. */
+    SharedFile open() throws IOException {
+        SharedFile shared = file;
+        if (shared == null) {
+            shared = new SharedFile(disk.open(path(), Disk.Mode.CREATE));
+            file = shared;
+        }
+        return shared;
+    }
+
+    /** Gives up the handle and the page; both come back when needed. Waiting entries stay. */
+    void closeHandle() throws IOException {
+        SharedFile shared = file;
+        file = null;
+        page = null;
+        if (shared != null) {
+            shared.release();
+        }
+    }
+}

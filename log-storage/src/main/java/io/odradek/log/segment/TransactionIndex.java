@@ -1,0 +1,112 @@
+package io.odradek.log.segment;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.SharedFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The aborted transactions whose markers stand in one segment, in the order of the markers: Apache
+ * Kafka's {@code .txnindex}. Most segments have none, and then no file. Confined.
+ */
+public final class TransactionIndex {
+    private static final short VERSION = 0;
+    private static final int PRODUCER = 2;
+    private static final int FIRST = 10;
+    private static final int LAST = 18;
+    private static final int STABLE = 26;
+    private static final int ENTRY_BYTES = 34;
+
+    private final IndexFile entries;
+
+    private TransactionIndex(IndexFile entries) {
+        this.entries = entries;
+    }
+
+    static TransactionIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
+        return new TransactionIndex(IndexFile.fresh(disk, () -> path(directory, baseOffset, suffix), ENTRY_BYTES));
+    }
+
+    static TransactionIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
+        return new TransactionIndex(IndexFile.existing(disk, () -> path(directory, baseOffset, ""), ENTRY_BYTES));
+    }
+
+    private static Path path(Path directory, long baseOffset, String suffix) {
+        return SegmentFiles.of(directory, baseOffset, SegmentFiles.TRANSACTION_INDEX + suffix);
+    }
+
+    public int count() {
+        return entries.count();
+    }
+
+    public AbortedTransaction get(int entry) throws IOException {
+        return new AbortedTransaction(
+                entries.longAt(entry, PRODUCER),
+                entries.longAt(entry, FIRST),
+                entries.longAt(entry, LAST),
+                entries.longAt(entry, STABLE));
+    }
+
+    /** The first entry whose marker stands at {@code offset} or behind it; {@link #count} if none. */
+    public int firstEndingFrom(long offset) throws IOException {
+        int low = 0;
+        int high = count();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (entries.longAt(middle, LAST) < offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    void add(AbortedTransaction transaction) {
+        entries.slot()
+                .putShort(VERSION)
+                .putLong(transaction.producerId())
+                .putLong(transaction.firstOffset())
+                .putLong(transaction.lastOffset())
+                .putLong(transaction.lastStableOffset());
+    }
+
+    /**
+     * Forgets the transactions whose markers stand at {@code offset} or behind it. What a crash made
+     * of them may be anything, so it is not relied upon that they are in order.
+     */
+    void truncateTo(long offset) throws IOException {
+        int keep = 0;
+        long last = -1;
+        while (keep < count()) {
+            long next = entries.longAt(keep, LAST);
+            if (next <= last || next >= offset || entries.longAt(keep, FIRST) >= next) {
+                break;
+            }
+            last = next;
+            keep++;
+        }
+        entries.truncate(keep);
+    }
+
+    /** Brings what waits in memory to the file, before many entries do. */
+    void prepareAppend() throws IOException {
+        if (entries.isTailFull()) {
+            entries.writeTail();
+        }
+    }
+
+    /** Brings all entries to the file; returns it, to be synced, where there is one. */
+    List<SharedFile> seal() throws IOException {
+        if (count() == 0 && !entries.isOpen()) {
+            return List.of();
+        }
+        entries.writeTail();
+        return List.of(entries.open());
+    }
+
+    void closeHandle() throws IOException {
+        entries.closeHandle();
+    }
+}

@@ -1,0 +1,105 @@
+package io.odradek.raft.core;
+
+import io.odradek.raft.RaftMessage.TimeoutNow;
+
+/**
+ * How a leader hands over (Raft thesis §3.10): it takes no more proposals, waits until its
+ * successor holds everything, and tells it to campaign at once.
+ */
+final class LeadershipTransfer {
+
+    /** For how many election timeouts the leader's disk may lack a committed entry. */
+    private static final int DISK_LAG_TIMEOUTS = 5;
+
+    private final RaftState state;
+
+    LeadershipTransfer(RaftState state) {
+        this.state = state;
+    }
+
+    void begin() {
+        LeaderState leadership = state.leadership;
+        if (leadership == null || leadership.transferring) {
+            state.emit(new Output.TransferAbandoned());
+            return;
+        }
+        chooseTarget(leadership);
+        if (leadership.transferTarget == -1) {
+            state.emit(new Output.TransferAbandoned());
+            return;
+        }
+        leadership.transferring = true;
+        leadership.transferDeadlineNanos = state.now + state.electionTimeoutNanos();
+        sendTimeoutNowIfCaughtUp();
+    }
+
+    /** This leader is no voter any more: it leads on only until another can. */
+    void resign() {
+        LeaderState leadership = state.leadership;
+        if (leadership == null) {
+            return;
+        }
+        leadership.resigning = true;
+        if (!leadership.transferring) {
+            chooseTarget(leadership);
+            leadership.transferring = true;
+            leadership.transferDeadlineNanos =
+                    leadership.transferTarget == -1 ? state.now : state.now + state.electionTimeoutNanos();
+            sendTimeoutNowIfCaughtUp();
+        }
+    }
+
+    private void chooseTarget(LeaderState leadership) {
+        long best = -1;
+        for (FollowerProgress follower : leadership.followers()) {
+            boolean voter = state.voters.contains(follower.id, follower.directory);
+            boolean reachable = voter && state.connected.contains(follower.id);
+            if (reachable && follower.matchIndex > best) {
+                best = follower.matchIndex;
+                leadership.transferTarget = follower.id;
+            }
+        }
+    }
+
+    /** After every answer, and at every heartbeat: the word may have been lost. */
+    void sendTimeoutNowIfCaughtUp() {
+        LeaderState leadership = state.leadership;
+        if (leadership == null || !leadership.transferring) {
+            return;
+        }
+        FollowerProgress target = leadership.follower(leadership.transferTarget);
+        if (target != null && target.matchIndex == state.log.lastIndex()) {
+            state.send(target.id, new TimeoutNow(state.term));
+        }
+    }
+
+    /**
+     * Hands over if the leader's disk hangs. Its followers can commit without it, but it cannot read its log for one that falls
+     * behind. Disks that are equally slow commit no sooner than the leader's, and cause no transfer.
+     */
+    void transferIfDiskHangs() {
+        LeaderState leadership = state.leadership;
+        if (leadership == null || leadership.transferring) {
+            return;
+        }
+        if (state.durableIndex() >= leadership.overtakenIndex) {
+            leadership.overtakenIndex = state.commitIndex;
+            leadership.overtakenNanos = state.now;
+        } else if (state.now - leadership.overtakenNanos >= DISK_LAG_TIMEOUTS * state.electionTimeoutNanos()) {
+            leadership.overtakenNanos = state.now;
+            begin();
+        }
+    }
+
+    void tick() {
+        LeaderState leadership = state.leadership;
+        if (leadership != null && leadership.transferring && state.now - leadership.transferDeadlineNanos >= 0) {
+            leadership.transferring = false;
+            leadership.transferTarget = -1;
+            state.emit(new Output.TransferAbandoned());
+            if (leadership.resigning) {
+                state.becomeFollower(state.term, -1);
+            }
+        }
+    }
+}

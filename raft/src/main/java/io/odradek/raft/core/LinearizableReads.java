@@ -1,0 +1,57 @@
+package io.odradek.raft.core;
+
+import io.odradek.raft.RaftStatus.Voter;
+
+/**
+ * Linearizable reads without a write (Raft thesis §6.4): a majority that answers a request sent
+ * after the read began proves that no newer leader had committed anything by then.
+ */
+final class LinearizableReads {
+
+    /** Reads that may wait at once; more are refused, and their callers try again. */
+    private static final int PENDING_MAX = 10_000;
+
+    private final RaftState state;
+    private final LeaderReplication replication;
+
+    LinearizableReads(RaftState state, LeaderReplication replication) {
+        this.state = state;
+        this.replication = replication;
+    }
+
+    void begin(long id) {
+        LeaderState leadership = state.leadership;
+        if (leadership == null || leadership.reads.size() >= PENDING_MAX) {
+            state.emit(new Output.ReadRefused(id));
+            return;
+        }
+        // Until its no-op is committed a leader does not know what of its log is (§6.4); waiting
+        // for the no-op itself to be applied covers that.
+        long index = Math.max(state.commitIndex, leadership.noOpIndex);
+        leadership.reads.add(new LeaderState.PendingRead(id, leadership.round + 1, index));
+        replication.heartbeat(leadership);
+        confirm();
+    }
+
+    /** After every answer. */
+    void confirm() {
+        LeaderState leadership = state.leadership;
+        if (leadership == null || leadership.reads.isEmpty()) {
+            return;
+        }
+        long round =
+                state.voters.reachedByMajority(voter -> state.isSelf(voter) ? Long.MAX_VALUE : acked(leadership, voter));
+        leadership.reads.removeIf(read -> {
+            boolean confirmed = read.round() <= round;
+            if (confirmed) {
+                state.emit(new Output.ReadConfirmed(read.id(), read.index()));
+            }
+            return confirmed;
+        });
+    }
+
+    private static long acked(LeaderState leadership, Voter voter) {
+        FollowerProgress follower = FollowerTracker.of(leadership, voter);
+        return follower == null ? 0 : follower.ackedRound;
+    }
+}

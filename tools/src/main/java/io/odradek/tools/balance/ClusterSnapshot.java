@@ -1,0 +1,137 @@
+package io.odradek.tools.balance;
+
+import static java.util.Objects.requireNonNull;
+
+import io.odradek.tools.balance.plan.BrokerModel;
+import io.odradek.tools.balance.plan.PartitionModel;
+import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.plan.BalancePlanner;
+import io.odradek.tools.balance.run.BalanceJournal;
+import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.partitions.AdminResults;
+import io.odradek.tools.partitions.ReplicationThrottles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The cluster at one moment.
+ *
+ * @param sizes of the largest replica of each partition
+ * @param moving what is being reassigned, between brokers or between directories
+ */
+record ClusterSnapshot(
+        List<BrokerModel> brokers,
+        SortedMap<TopicPartition, PartitionPlacement> placements,
+        Map<TopicPartition, Long> sizes,
+        Set<TopicPartition> moving) {
+
+    /** The part of a disk that no plan fills. */
+    private static final double RESERVED_FRACTION = 0.1;
+
+    static ClusterSnapshot capture(Admin admin) {
+        List<Node> nodes = AdminResults.of(admin.describeCluster().nodes()).stream()
+                .sorted(Comparator.comparingInt(Node::id))
+                .toList();
+        var placements = AdminResults.placements(admin, AdminResults.topics(admin));
+        var configs = AdminResults.of(admin.describeConfigs(
+                        nodes.stream().map(n -> ReplicationThrottles.broker(n.id())).toList())
+                .all());
+        Set<TopicPartition> moving =
+                new HashSet<>(new AdminBalancerCluster(admin).reassignments().keySet());
+        Map<TopicPartition, Long> sizes = new HashMap<>();
+        List<BrokerModel> brokers = new ArrayList<>();
+        for (Node node : nodes) {
+            ConfigEntry cordons =
+                    requireNonNull(configs.get(ReplicationThrottles.broker(node.id()))).get("cordoned.log.dirs");
+            var described = AdminResults.of(admin.describeLogDirs(List.of(node.id())).allDescriptions());
+            List<BrokerModel.Directory> directories = new ArrayList<>();
+            new TreeMap<>(described.getOrDefault(node.id(), Map.of())).forEach((path, directory) -> {
+                if (directory.error() == null) {
+                    directories.add(
+                            directory(path, directory, cordons == null ? "" : Objects.toString(cordons.value(), "")));
+                }
+                directory.replicaInfos().forEach((partition, replica) -> {
+                    sizes.merge(partition, Math.max(0, replica.size()), Math::max);
+                    if (replica.isFuture()) {
+                        moving.add(partition);
+                    }
+                });
+            });
+            brokers.add(new BrokerModel(node.id(), Objects.toString(node.rack(), ""), directories));
+        }
+        return new ClusterSnapshot(brokers, placements, sizes, moving);
+    }
+
+    /** @param cordons the broker's config, for not every broker that obeys it says so when it describes a directory */
+    static BrokerModel.Directory directory(String path, LogDirDescription described, String cordons) {
+        boolean cordoned = described.isCordoned()
+                || Arrays.stream(cordons.split(","))
+                        .map(String::strip)
+                        .filter(name -> !name.isEmpty())
+                        .anyMatch(name -> name.equals("*")
+                                || Path.of(path)
+                                        .normalize()
+                                        .endsWith(Path.of(name).normalize()));
+        long used = described.replicaInfos().values().stream()
+                .mapToLong(r -> r.size())
+                .sum();
+        long usable = described.usableBytes().orElse(Long.MAX_VALUE / 2);
+        long freeBytes = Math.max(0, usable - (long) (RESERVED_FRACTION * ((double) usable + used)));
+        return new BrokerModel.Directory(
+                path, freeBytes, cordoned, cordoned ? described.replicaInfos().keySet() : Set.of());
+    }
+
+    /** Why this is no good time to balance. */
+    List<String> healthIssues() {
+        List<String> healthIssues = new ArrayList<>();
+        if (!moving.isEmpty()) {
+            healthIssues.add("%d partitions are being reassigned".formatted(moving.size()));
+        }
+        var unhealthy = placements.entrySet().stream()
+                .filter(e -> !e.getValue().isFullyReplicated() && !moving.contains(e.getKey()))
+                .toList();
+        if (!unhealthy.isEmpty()) {
+            healthIssues.add("%d partitions, such as %s, lack a leader or have replicas out of sync"
+                    .formatted(unhealthy.size(), unhealthy.getFirst().getKey()));
+        }
+        return healthIssues;
+    }
+
+    BalancePlan plan(WriteRateEstimator rates, BalanceOptions balanceOptions, Predicate<TopicPartition> inCooldown) {
+        List<PartitionModel> partitions = new ArrayList<>();
+        Set<Integer> uncordonedBrokers = brokers.stream()
+                .filter(b -> b.directories().stream().noneMatch(BrokerModel.Directory::cordoned))
+                .map(BrokerModel::id)
+                .collect(Collectors.toSet());
+        placements.forEach((id, at) -> {
+            boolean uncordoned = uncordonedBrokers.containsAll(at.replicas());
+            // The journal appears after the first plan, and must not be the reason for a second. It is only drained.
+            if (!(uncordoned && id.topic().equals(BalanceJournal.TOPIC))) {
+                boolean pinned = !at.isFullyReplicated()
+                        || moving.contains(id)
+                        || !balanceOptions.topics().matches(id.topic())
+                        || (uncordoned && inCooldown.test(id));
+                partitions.add(new PartitionModel(
+                        id, at.replicas(), at.leader(), sizes.getOrDefault(id, 0L), rates.of(id), pinned));
+            }
+        });
+        return BalancePlanner.plan(brokers, partitions, balanceOptions.tolerancePercent(), balanceOptions.maxMoves());
+    }
+}

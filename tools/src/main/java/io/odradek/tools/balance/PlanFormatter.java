@@ -1,0 +1,173 @@
+package io.odradek.tools.balance;
+
+import io.odradek.tools.balance.plan.PartitionMove;
+import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.plan.PlannedLogDirMove;
+import io.odradek.tools.balance.run.MoveWaves;
+import io.odradek.tools.cli.Json;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.tools.partitions.PartitionJson;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** A plan for people and for programs. Pure. */
+final class PlanFormatter {
+    private static final int MOVES_SHOWN = 10;
+
+    private PlanFormatter() {}
+
+    static List<String> lines(BalancePlan plan, BalanceOptions balanceOptions, List<String> notes) {
+        var text = new StringWriter();
+        var out = new PrintWriter(text);
+        TablePrinter.print(
+                out,
+                List.of("BROKER", "RACK", "SIZE", "WRITES/S", "REPLICAS", "LEADERS", "RECEIVES", "SENDS"),
+                plan.effects().stream().map(PlanFormatter::row).toList());
+        out.println("Farthest from the mean: size %s, writes %s, leaders %s."
+                .formatted(
+                        skew(plan, l -> (double) l.bytes()),
+                        skew(plan, BalancePlan.BrokerLoad::bytesPerSecond),
+                        skew(plan, BalancePlan.BrokerLoad::leaders)));
+        if (plan.isEmpty()) {
+            out.println(
+                    "Nothing to move: the brokers are within the tolerance, or as near as racks, room and whole partitions allow.");
+        } else {
+            long copying = plan.moves().stream().filter(PartitionMove::copies).count();
+            out.println("%d partitions move, %d only change their leader: %s to copy, at least %s at %s/s a broker."
+                    .formatted(
+                            copying,
+                            plan.moves().size() - copying,
+                            BalanceUnits.bytes(bytesToCopy(plan)),
+                            BalanceUnits.time(minSeconds(plan, balanceOptions)),
+                            BalanceUnits.bytes(balanceOptions.bytesPerSecond())));
+        }
+        plan.moves().stream()
+                .sorted(Comparator.comparingLong(m -> -m.bytesToCopy()))
+                .limit(MOVES_SHOWN)
+                .forEach(m -> out.println("  %s: %s -> %s, %s"
+                        .formatted(m.partition(), m.from(), m.to(), BalanceUnits.bytes(m.bytesToCopy()))));
+        if (plan.moves().size() > MOVES_SHOWN) {
+            out.println(
+                    "  and %d more, which --json lists".formatted(plan.moves().size() - MOVES_SHOWN));
+        }
+        if (!plan.logDirMoves().isEmpty()) {
+            out.println("%d replicas (%s) leave cordoned directories for others of their broker, without a throttle."
+                    .formatted(
+                            plan.logDirMoves().size(),
+                            BalanceUnits.bytes(plan.logDirMoves().stream()
+                                    .mapToLong(PlannedLogDirMove::bytes)
+                                    .sum())));
+        }
+        notes.forEach(out::println);
+        return text.toString().lines().toList();
+    }
+
+    private static List<String> row(BalancePlan.BrokerEffect e) {
+        Function<Function<BalancePlan.BrokerLoad, String>, String> cell = of -> change(of.apply(e.before()), of.apply(e.after()));
+        return List.of(
+                e.broker().id() + (e.broker().acceptsReplicas() ? "" : " (cordoned)"),
+                e.broker().rack().isEmpty() ? "-" : e.broker().rack(),
+                cell.apply(l -> BalanceUnits.bytes(l.bytes())),
+                cell.apply(l -> BalanceUnits.bytes(Math.round(l.bytesPerSecond()))),
+                cell.apply(l -> Integer.toString(l.replicas())),
+                cell.apply(l -> Integer.toString(l.leaders())),
+                BalanceUnits.bytes(e.receivedBytes()),
+                BalanceUnits.bytes(e.sentBytes()));
+    }
+
+    private static String skew(BalancePlan plan, ToDoubleFunction<BalancePlan.BrokerLoad> of) {
+        return change(
+                Math.round(plan.skewPercent(e -> of.applyAsDouble(e.before()))) + " %",
+                Math.round(plan.skewPercent(e -> of.applyAsDouble(e.after()))) + " %");
+    }
+
+    private static String change(String before, String after) {
+        return before.equals(after) ? before : before + " -> " + after;
+    }
+
+    private static long bytesToCopy(BalancePlan plan) {
+        return plan.moves().stream().mapToLong(PartitionMove::bytesToCopy).sum();
+    }
+
+    static String json(BalancePlan plan, BalanceOptions balanceOptions, List<String> notes) {
+        var brokers = plan.effects().stream()
+                .map(e -> Json.object(
+                        "id",
+                        e.broker().id(),
+                        "rack",
+                        e.broker().rack(),
+                        "cordoned",
+                        !e.broker().acceptsReplicas(),
+                        "before",
+                        load(e.before()),
+                        "after",
+                        load(e.after()),
+                        "receivedBytes",
+                        e.receivedBytes(),
+                        "sentBytes",
+                        e.sentBytes()))
+                .toList();
+        var logDirMoves = plan.logDirMoves().stream()
+                .map(s -> Json.object(
+                        "topic",
+                        s.partition().topic(),
+                        "partition",
+                        s.partition().partition(),
+                        "broker",
+                        s.broker(),
+                        "from",
+                        s.from(),
+                        "to",
+                        s.to(),
+                        "bytes",
+                        s.bytes()))
+                .toList();
+        return Json.write(Json.object(
+                "type",
+                "plan",
+                "brokers",
+                brokers,
+                "bytesToCopy",
+                bytesToCopy(plan),
+                "secondsAtLeast",
+                minSeconds(plan, balanceOptions),
+                "current",
+                assignment(plan, PartitionMove::from),
+                "proposed",
+                assignment(plan, PartitionMove::to),
+                "directoryMoves",
+                logDirMoves,
+                "notes",
+                notes));
+    }
+
+    private static Object load(BalancePlan.BrokerLoad brokerLoad) {
+        return Json.object(
+                "bytes",
+                brokerLoad.bytes(),
+                "bytesPerSecond",
+                Math.round(brokerLoad.bytesPerSecond()),
+                "replicas",
+                brokerLoad.replicas(),
+                "leaders",
+                brokerLoad.leaders());
+    }
+
+    private static @Nullable Object assignment(BalancePlan plan, Function<PartitionMove, List<Integer>> side) {
+        SortedMap<TopicPartition, List<Integer>> replicas = new TreeMap<>(PartitionJson.ORDER);
+        plan.moves().forEach(move -> replicas.put(move.partition(), side.apply(move)));
+        return Json.parse(PartitionJson.write(replicas));
+    }
+
+    private static long minSeconds(BalancePlan plan, BalanceOptions balanceOptions) {
+        return Math.max(plan.minSeconds(balanceOptions.bytesPerSecond()), MoveWaves.minSeconds(plan.moves(), balanceOptions.concurrency()));
+    }
+}

@@ -1,0 +1,75 @@
+package io.odradek.tools.balance;
+
+import io.odradek.tools.balance.run.BalancerClock;
+import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.partitions.AdminResults;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+
+/** Bytes per second written to each partition: the mean over all samples, in which those older than an hour fade. */
+final class WriteRateEstimator {
+    private static final long DECAY_MS = 3_600_000;
+
+    /** A log at one moment. */
+    record LogSample(long bytes, long startOffset, long endOffset) {
+
+        /** Where retention or compaction has taken bytes away, new records count at the log's mean size. */
+        double bytesSince(LogSample before) {
+            long records = endOffset - before.endOffset;
+            if (records <= 0) {
+                return 0;
+            }
+            return startOffset == before.startOffset && bytes >= before.bytes
+                    ? (double) (bytes - before.bytes)
+                    : (double) records * bytes / Math.max(1, endOffset - startOffset);
+        }
+    }
+
+    private final Map<TopicPartition, Double> rates = new HashMap<>();
+    private Map<TopicPartition, LogSample> samples = Map.of();
+    private long sampledAtMs;
+    private long coveredMs;
+
+    double of(TopicPartition partition) {
+        return rates.getOrDefault(partition, 0.0);
+    }
+
+    void sample(Admin admin, ClusterSnapshot snapshot) {
+        long nowMs = BalancerClock.SYSTEM.nowMs();
+        var led = snapshot.placements().entrySet().stream()
+                .filter(e -> e.getValue().leader() != PartitionPlacement.NO_LEADER)
+                .map(Map.Entry::getKey)
+                .toList();
+        var starts = offsets(admin, led, OffsetSpec.earliest());
+        Map<TopicPartition, LogSample> now = new HashMap<>();
+        offsets(admin, led, OffsetSpec.latest())
+                .forEach((p, end) ->
+                        now.put(p, new LogSample(snapshot.sizes().getOrDefault(p, 0L), starts.getOrDefault(p, 0L), end)));
+        add(now, nowMs);
+    }
+
+    void add(Map<TopicPartition, LogSample> now, long nowMs) {
+        if (!samples.isEmpty()) {
+            long elapsedMs = Math.max(1, nowMs - sampledAtMs);
+            coveredMs = Math.min(DECAY_MS, coveredMs) + elapsedMs;
+            double weight = (double) elapsedMs / coveredMs;
+            rates.keySet().retainAll(now.keySet());
+            now.forEach((p, mark) -> rates.put(
+                    p, (1 - weight) * of(p) + weight * 1000 * mark.bytesSince(samples.getOrDefault(p, mark)) / elapsedMs));
+        }
+        samples = now;
+        sampledAtMs = nowMs;
+    }
+
+    private static Map<TopicPartition, Long> offsets(Admin admin, List<TopicPartition> partitions, OffsetSpec spec) {
+        var replies = admin.listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, _ -> spec)));
+        return AdminResults.ofExisting(partitions.stream()
+                .collect(
+                        Collectors.toMap(p -> p, p -> replies.partitionResult(p).thenApply(info -> info.offset()))));
+    }
+}

@@ -1,0 +1,157 @@
+package io.odradek.tools.balance.plan;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The assignment while it is planned, and the rules that no move may break. Brokers and partitions are indexes. */
+final class AssignmentDraft {
+    /** In place of the index of a broker that is fenced. */
+    static final int FENCED = -1;
+
+    final List<BrokerModel> brokers;
+    final List<PartitionModel> partitions;
+
+    /** The brokers that take replicas. */
+    final int[] eligible;
+
+    private final Map<Integer, Integer> indexes = new HashMap<>();
+    private final int[][] original;
+    private final int[][] replicas;
+    private final int[] racks;
+    private final long[] freeBytes;
+    private final BitSet[] movable;
+    private final BitSet touched = new BitSet();
+    private int movesLeft;
+
+    AssignmentDraft(List<BrokerModel> brokers, List<PartitionModel> partitions, int maxMoves) {
+        this.brokers = brokers;
+        this.partitions = partitions;
+        movesLeft = maxMoves;
+        brokers.forEach(broker -> indexes.put(broker.id(), indexes.size()));
+        eligible = IntStream.range(0, brokers.size())
+                .filter(b -> brokers.get(b).acceptsReplicas())
+                .toArray();
+        List<String> names = brokers.stream().map(BrokerModel::rack).toList();
+        racks = names.stream().mapToInt(names::indexOf).toArray();
+        freeBytes = brokers.stream().mapToLong(BrokerModel::freeBytes).toArray();
+        movable = Stream.generate(BitSet::new).limit(brokers.size()).toArray(BitSet[]::new);
+        original = partitions.stream()
+                .map(p -> p.replicas().stream().mapToInt(this::index).toArray())
+                .toArray(int[][]::new);
+        replicas = Arrays.stream(original).map(int[]::clone).toArray(int[][]::new);
+        for (int p = 0; p < replicas.length; p++) {
+            if (!isPinned(p)) {
+                for (int broker : replicas[p]) {
+                    movable[broker].set(p);
+                }
+            }
+        }
+    }
+
+    int index(int brokerId) {
+        return indexes.getOrDefault(brokerId, FENCED);
+    }
+
+    boolean isPinned(int partition) {
+        return partitions.get(partition).pinned() || position(original[partition], FENCED) >= 0;
+    }
+
+    /** Not to be changed. */
+    int[] replicas(int partition) {
+        return replicas[partition];
+    }
+
+    /** The partitions on this broker that are not pinned. Not to be changed. */
+    BitSet movable(int broker) {
+        return movable[broker];
+    }
+
+    /** The partitions that the plan concerns. Not to be changed. */
+    BitSet touched() {
+        return touched;
+    }
+
+    /** Who leads it after the plan. */
+    int leader(int partition) {
+        return touched.get(partition)
+                ? replicas[partition][0]
+                : index(partitions.get(partition).leader());
+    }
+
+    /** Whether the plan has as many moves as it may have. */
+    boolean isFull() {
+        return movesLeft <= 0;
+    }
+
+    /** Whether there is room outside cordons, and the partition is spread over racks no worse than before. */
+    boolean allows(int partition, int from, int to) {
+        int rackOverlap = 0;
+        for (int other : replicas[partition]) {
+            if (other == to) {
+                return false;
+            }
+            if (other != from) {
+                rackOverlap += (racks[other] == racks[to] ? 1 : 0) - (racks[other] == racks[from] ? 1 : 0);
+            }
+        }
+        return rackOverlap <= 0 && freeBytes[to] > added(partition, to) && !isCordoned(partition, to);
+    }
+
+    /** A replica that came back to such a broker would never have left, and so stay in its cordoned directory. */
+    boolean isCordoned(int partition, int broker) {
+        return position(original[partition], broker) >= 0
+                && brokers.get(broker).directories().stream()
+                        .anyMatch(d ->
+                                d.toDrain().contains(partitions.get(partition).id()));
+    }
+
+    void move(int partition, int from, int to) {
+        replicas[partition][position(replicas[partition], from)] = to;
+        movable[from].clear(partition);
+        movable[to].set(partition);
+        freeBytes[from] += added(partition, from);
+        freeBytes[to] -= added(partition, to);
+        touch(partition);
+    }
+
+    void setLeader(int partition, int broker) {
+        int[] order = replicas[partition];
+        System.arraycopy(order, 0, order, 1, position(order, broker));
+        order[0] = broker;
+        touch(partition);
+    }
+
+    /** Counts a move between a broker's directories, which leaves the one it goes to with this much room. */
+    void recordLogDirMove(int broker, long roomBytes) {
+        freeBytes[broker] = Math.min(freeBytes[broker], roomBytes);
+        movesLeft--;
+    }
+
+    /** What leaves a broker makes no room in the same plan: it may leave last, and is deleted later still. */
+    private long added(int partition, int broker) {
+        return position(original[partition], broker) >= 0
+                ? 0
+                : partitions.get(partition).bytes();
+    }
+
+    private void touch(int partition) {
+        if (!touched.get(partition)) {
+            touched.set(partition);
+            movesLeft--;
+        }
+    }
+
+    static int position(int[] brokers, int broker) {
+        for (int i = 0; i < brokers.length; i++) {
+            if (brokers[i] == broker) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

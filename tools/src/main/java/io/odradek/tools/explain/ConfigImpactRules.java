@@ -1,0 +1,170 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.GroupFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.ConfigFacts;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/** What a change of configuration would do to the records and clients that there are. Pure. */
+record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, ProposedConfigChange change) {
+    private static final String MIN_ISR = "min.insync.replicas";
+    private static final String BACKUP_ADVICE = "Deleted records do not come back with the old value: copy what you need first.";
+
+    List<Finding> findings() {
+        return Stream.of(
+                        ifAny(one -> expired(one) > 0, this::byAge),
+                        ifAny(one -> excess(one) > 0, this::bySize),
+                        ifAny(one -> raisesMinIsr(one) && one.isr().size() < minIsr(one), this::blocked),
+                        ifAny(one -> raisesMinIsr(one) && one.isr().size() == minIsr(one), this::noRedundancy),
+                        ifAny(
+                                one -> minIsr(one) < facts.minIsr(one),
+                                affected -> Finding.warning(
+                                        "less-durable",
+                                        "Writes with acks=all to %s could be acknowledged by %s instead of %d, and are lost if that many disks are."
+                                                .formatted(
+                                                        FindingFormat.partitions(affected),
+                                                        FindingFormat.count(minIsr(affected.getFirst()), "replica"),
+                                                        facts.minIsr(affected.getFirst())),
+                                        "If this is for an outage, set it back afterwards.")),
+                        ifAny(
+                                one -> adds(one, "cleanup.policy", "compact"),
+                                affected -> Finding.warning(
+                                        "would-compact",
+                                        "Compaction would delete all but the last record of each key from %s, and records without a key would be refused."
+                                                .formatted(FindingFormat.partitions(affected)),
+                                        BACKUP_ADVICE)),
+                        ifAny(
+                                one -> adds(one, "unclean.leader.election.enable", "true"),
+                                affected -> Finding.warning(
+                                        "may-lose-records",
+                                        "A replica that lacks acknowledged records could come to lead %s, and these records would be lost. Without a leader now, where that may happen at once: %s."
+                                                .formatted(
+                                                        FindingFormat.partitions(affected),
+                                                        FindingFormat.count(
+                                                                affected.stream()
+                                                                        .filter(one -> !one.hasLeader())
+                                                                        .count(),
+                                                                "partition")),
+                                        "For a single outage prefer kafka-leader-election.sh --election-type unclean, which acts once.")),
+                        ifAny(
+                                one -> configAfter(one).number("max.message.bytes", 0)
+                                        < facts.settings(one).number("max.message.bytes", 0),
+                                affected -> Finding.warning(
+                                        "may-refuse-batches",
+                                        "Batches above %s for %s would be refused with MESSAGE_TOO_LARGE. Stored ones stay readable."
+                                                .formatted(
+                                                        FindingFormat.bytes(configAfter(affected.getFirst())
+                                                                .number("max.message.bytes", 0)),
+                                                        FindingFormat.partitions(affected)),
+                                        "First lower batch.size and max.request.size of the producers to that.")))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Finding> ifAny(Predicate<PartitionFacts> test, Function<List<PartitionFacts>, Finding> finding) {
+        return Optional.of(facts.where(one -> facts.topics().containsKey(one.topic()) && test.test(one)))
+                .filter(affected -> !affected.isEmpty())
+                .map(finding);
+    }
+
+    private ConfigFacts configAfter(PartitionFacts partition) {
+        return change.applyTo(facts.settings(partition));
+    }
+
+    private boolean adds(PartitionFacts partition, String key, String word) {
+        return configAfter(partition).list(key).contains(word)
+                && !facts.settings(partition).list(key).contains(word);
+    }
+
+    private boolean raisesMinIsr(PartitionFacts partition) {
+        return configAfter(partition).number(MIN_ISR, 1) > facts.settings(partition).number(MIN_ISR, 1);
+    }
+
+    private long minIsr(PartitionFacts partition) {
+        return Math.min(configAfter(partition).number(MIN_ISR, 1), partition.replicas().size());
+    }
+
+    private long expired(PartitionFacts partition) {
+        return facts.logs().recent().getOrDefault(partition.id(), 0L)
+                - facts.logs().starts().getOrDefault(partition.id(), 0L);
+    }
+
+    private long excess(PartitionFacts partition) {
+        return facts.after().size(partition.leader(), partition.id())
+                - change.reducedLimit(facts.settings(partition), "retention.bytes").orElse(Long.MAX_VALUE);
+    }
+
+    private Finding byAge(List<PartitionFacts> affected) {
+        Set<TopicPartition> ids = affected.stream().map(PartitionFacts::id).collect(Collectors.toSet());
+        List<String> behind = facts.after().groups().values().stream()
+                .filter(group -> group.committed().entrySet().stream()
+                        .anyMatch(one -> ids.contains(one.getKey())
+                                && one.getValue() < facts.logs().recent().getOrDefault(one.getKey(), 0L)))
+                .map(GroupFacts::id)
+                .sorted()
+                .toList();
+        String text = "Up to %s of %s would be deleted for being older than %s. %s"
+                .formatted(
+                        FindingFormat.count(affected.stream().mapToLong(this::expired).sum(), "record"),
+                        FindingFormat.partitions(affected),
+                        FindingFormat.time(configAfter(affected.getFirst()).number("retention.ms", 0)),
+                        deletionTiming());
+        return behind.isEmpty()
+                ? Finding.warning("would-delete", text, BACKUP_ADVICE)
+                : Finding.problem(
+                        "would-delete-unread",
+                        text + " Groups that have not read them all: " + FindingFormat.abbreviated(behind) + ".",
+                        "Let these groups catch up first:",
+                        commands.explain("--group ?", behind.getFirst()));
+    }
+
+    private Finding bySize(List<PartitionFacts> affected) {
+        return Finding.warning(
+                "would-delete",
+                "Up to %s of the oldest records of %s would be deleted, on each replica, whether groups have read them or not. %s"
+                        .formatted(
+                                FindingFormat.bytes(affected.stream().mapToLong(this::excess).sum()), FindingFormat.partitions(affected), deletionTiming()),
+                BACKUP_ADVICE);
+    }
+
+    private String deletionTiming() {
+        long intervalMs = facts.brokerSettings().number("log.retention.check.interval.ms", 0);
+        return "Only whole segments go, from the next retention check on"
+                + (intervalMs > 0 ? ", within " + FindingFormat.time(intervalMs) : "") + ".";
+    }
+
+    private Finding blocked(List<PartitionFacts> affected) {
+        PartitionFacts first = affected.getFirst();
+        return Finding.problem(
+                "would-block-writes",
+                "Writes with acks=all to %s would fail at once: %s has %s and would need %d."
+                        .formatted(
+                                FindingFormat.partitions(affected),
+                                first,
+                                FindingFormat.count(first.isr().size(), "in-sync replica"),
+                                minIsr(first)),
+                "First bring the replicas back in sync:",
+                commands.explain("--topic ?", first.topic()));
+    }
+
+    private Finding noRedundancy(List<PartitionFacts> affected) {
+        boolean capped = affected.stream()
+                .anyMatch(one -> configAfter(one).number(MIN_ISR, 1) > one.replicas().size());
+        return Finding.warning(
+                "no-redundancy",
+                "Every in-sync replica of %s would be needed: the restart of one broker would stop writes with acks=all.%s"
+                        .formatted(
+                                FindingFormat.partitions(affected),
+                                capped ? " A value above the number of replicas counts as that number." : ""),
+                "Keep min.insync.replicas below the replication factor.");
+    }
+}

@@ -1,0 +1,60 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.TransactionFacts;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/** Transactions that keep read_committed consumers waiting. Pure. */
+record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
+
+    /**
+     * @param minAgeMs from when on a transaction that its coordinator knows is worth a word
+     */
+    List<Finding> findings(long minAgeMs) {
+        return facts.logs().transactions().stream()
+                .filter(open -> open.id() == null || open.ageMs() >= minAgeMs)
+                .collect(Collectors.groupingBy(
+                        open -> open.producerId() + " " + open.id(), TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(this::finding)
+                .toList();
+    }
+
+    private Finding finding(List<TransactionFacts> parts) {
+        TransactionFacts first = parts.getFirst();
+        TopicPartition partition = first.partition();
+        String where =
+                FindingFormat.partitions(parts.stream().map(TransactionFacts::partition).toList());
+        String effect = "Consumers with isolation.level=read_committed stop at offset %d of %s, %s before its end."
+                .formatted(
+                        first.startOffset(),
+                        partition,
+                        FindingFormat.count(
+                                facts.after().ends().getOrDefault(partition, first.startOffset()) - first.startOffset(),
+                                "record"));
+        String id = first.id();
+        if (id == null) {
+            return Finding.problem(
+                    "transaction-hanging",
+                    "A transaction of producer %d is open on %s, and no coordinator lists it: it probably hangs, and no time-out will end it. %s"
+                            .formatted(first.producerId(), where, effect),
+                    "If you may describe every transactional id, so that none is hidden from you, abort it. This DISCARDS its records:",
+                    commands.of(
+                            "transactions",
+                            "abort --topic ? --partition ? --start-offset ?",
+                            partition.topic(),
+                            partition.partition(),
+                            first.startOffset()));
+        }
+        return Finding.warning(
+                "transaction-open",
+                "The transaction of %s has been open on %s for %s; it times out after %s. %s"
+                        .formatted(id, where, FindingFormat.time(first.ageMs()), FindingFormat.time(first.timeoutMs()), effect),
+                "Have its producer commit, or wait. If the producer is gone, abort it. This DISCARDS its records:",
+                commands.of("transactions", "forceTerminateTransaction --transactional-id ?", id));
+    }
+}

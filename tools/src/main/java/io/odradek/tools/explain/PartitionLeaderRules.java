@@ -1,0 +1,103 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Partitions that cannot be read or written, and those that the wrong broker leads. Pure. */
+record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        facts.where(one -> !one.hasLeader()).stream()
+                .collect(Collectors.groupingBy(PartitionLeaderRules::electable, LinkedHashMap::new, Collectors.toList()))
+                .forEach((electable, partitions) -> findings.add(leaderless(electable, partitions)));
+        List<PartitionFacts> belowMinIsr = facts.where(one -> one.hasLeader() && one.isr().size() < facts.minIsr(one));
+        if (!belowMinIsr.isEmpty()) {
+            findings.add(underMinIsr(belowMinIsr));
+        }
+        List<PartitionFacts> displaced = facts.where(one -> one.hasLeader()
+                && one.outOfSync().isEmpty()
+                && one.leader() != one.replicas().getFirst());
+        if (displaced.size() * 10L > facts.partitions().size()
+                && facts.brokerSettings().text("auto.leader.rebalance.enable").equalsIgnoreCase("false")) {
+            findings.add(Finding.warning(
+                    "leaders-unbalanced",
+                    "The preferred replica is in sync but does not lead %s, so other brokers carry its load. With auto.leader.rebalance.enable=false that stays so."
+                            .formatted(FindingFormat.partitions(displaced)),
+                    commands.of("leader-election", "--election-type preferred --all-topic-partitions")));
+        }
+        return findings;
+    }
+
+    private static Set<Integer> electable(PartitionFacts partition) {
+        return new TreeSet<>(partition.eligible().isEmpty() ? partition.isr() : partition.eligible());
+    }
+
+    private Finding leaderless(Set<Integer> electable, List<PartitionFacts> partitions) {
+        String reason = electable.isEmpty()
+                ? "No replica is known to have all committed records."
+                : "All committed records are only on "
+                        + electable.stream()
+                                .map(id -> "broker " + id
+                                        + (facts.isUnavailable(id)
+                                                ? ", which is away"
+                                                : ", which runs without the log directory that held them"))
+                                .collect(Collectors.joining(", and "))
+                        + ".";
+        List<String> next = new ArrayList<>(List.of(
+                electable.isEmpty()
+                        ? "Start the brokers of all replicas, with the disks they had."
+                        : "Bring back broker %s with the disk it had; it then leads again by itself."
+                                .formatted(electable.stream().map(String::valueOf).collect(Collectors.joining(" or ")))));
+        partitions.stream()
+                .filter(one -> one.replicas().stream().anyMatch(id -> !facts.isUnavailable(id) && !electable.contains(id)))
+                .findFirst()
+                .ifPresent(one -> {
+                    next.add(
+                            "Only if that disk is gone for good, elect a replica that is behind. This LOSES the records it lacks:");
+                    next.add(commands.of(
+                            "leader-election",
+                            "--election-type unclean --topic ? --partition ?",
+                            one.topic(),
+                            one.id().partition()));
+                });
+        return new Finding(
+                Severity.PROBLEM,
+                "no-leader",
+                "Nobody leads %s, so reads and writes fail. %s".formatted(FindingFormat.partitions(partitions), reason),
+                next);
+    }
+
+    private Finding underMinIsr(List<PartitionFacts> partitions) {
+        PartitionFacts first = partitions.stream()
+                .filter(one -> !one.topic().startsWith("__"))
+                .findFirst()
+                .orElse(partitions.getFirst());
+        String missing = FindingFormat.ids(
+                "broker",
+                partitions.stream()
+                        .flatMap(one -> one.outOfSync().stream())
+                        .distinct()
+                        .toList());
+        return Finding.problem(
+                "under-min-isr",
+                "Writes with acks=all to %s fail with NOT_ENOUGH_REPLICAS, and consumers see no new records: %s has %s, and min.insync.replicas asks for %d. Out of sync: %s."
+                        .formatted(
+                                FindingFormat.partitions(partitions),
+                                first,
+                                FindingFormat.count(first.isr().size(), "in-sync replica"),
+                                facts.minIsr(first),
+                                missing),
+                "Bring %s back in sync. If writes cannot wait, see what fewer copies would mean:".formatted(missing),
+                commands.explain(
+                        "--topic ? --set ?",
+                        first.topic(),
+                        "min.insync.replicas=" + first.isr().size()));
+    }
+}

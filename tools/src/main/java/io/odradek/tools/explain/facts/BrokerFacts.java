@@ -1,0 +1,38 @@
+package io.odradek.tools.explain.facts;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A registered broker.
+ *
+ * @param address what clients of the listener that was asked are told
+ */
+public record BrokerFacts(int id, NodeAddress address, boolean fenced, Reachability reach, ConfigFacts settings) {
+
+    public boolean responds() {
+        return !fenced && reach == Reachability.ANSWERS;
+    }
+
+    /** What it advertises to clients and brokers, by the listener's name. */
+    public Map<String, NodeAddress> advertised() {
+        String given = settings.text("advertised.listeners");
+        Map<String, NodeAddress> advertised = new TreeMap<>();
+        for (String listener : (given.isEmpty() ? settings.text("listeners") : given).split(",")) {
+            String name = listener.replaceFirst("://.*", "").strip();
+            if (!settings.list("controller.listener.names").contains(name.toLowerCase(Locale.ROOT))) {
+                NodeAddress.parse(listener).ifPresent(at -> advertised.put(name.toUpperCase(Locale.ROOT), at));
+            }
+        }
+        return advertised;
+    }
+
+    /** Where its metrics are, seen from here. The loopback of another machine is not ours. */
+    public Optional<NodeAddress> metrics() {
+        return NodeAddress.parse(settings.text("metrics.listener"))
+                .filter(at -> !at.isLoopback() || address.isLoopback())
+                .map(at -> at.isWildcard() ? new NodeAddress(address.host(), at.port()) : at);
+    }
+}

@@ -1,0 +1,85 @@
+package io.odradek.tools.explain.facts;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * All that was gathered for one question.
+ *
+ * @param partitions those that the question is about
+ * @param topics the settings of topics, where they matter to the question
+ */
+public record ClusterFacts(
+        List<BrokerFacts> brokers,
+        QuorumFacts quorum,
+        List<PartitionFacts> partitions,
+        Map<String, ConfigFacts> topics,
+        ClusterSample before,
+        ClusterSample after,
+        LogFacts logs,
+        List<MissingFact> gaps) {
+    public static final String OFFSETS_TOPIC = "__consumer_offsets";
+
+    public ClusterFacts {
+        brokers = List.copyOf(brokers);
+        partitions = List.copyOf(partitions);
+        topics = Map.copyOf(topics);
+        gaps = List.copyOf(gaps);
+    }
+
+    public Optional<BrokerFacts> broker(int id) {
+        return brokers.stream().filter(broker -> broker.id() == id).findFirst();
+    }
+
+    public boolean responds(int broker) {
+        return broker(broker).filter(BrokerFacts::responds).isPresent();
+    }
+
+    /** Without a quorum nobody is fenced, so silence is all there is to go by. */
+    public boolean isUnavailable(int id) {
+        return broker(id)
+                .map(broker -> broker.fenced() || (!broker.responds() && quorum instanceof QuorumFacts.Unresponsive))
+                .orElse(true);
+    }
+
+    public ConfigFacts settings(PartitionFacts partition) {
+        return topics.getOrDefault(partition.topic(), ConfigFacts.UNKNOWN);
+    }
+
+    /** The settings of some broker, for keys that all share. */
+    public ConfigFacts brokerSettings() {
+        return brokers.stream()
+                .filter(BrokerFacts::responds)
+                .map(BrokerFacts::settings)
+                .findFirst()
+                .orElse(ConfigFacts.UNKNOWN);
+    }
+
+    /** Brokers never ask for more in-sync replicas than a partition has replicas. */
+    public long minIsr(PartitionFacts partition) {
+        return Math.min(
+                settings(partition).number("min.insync.replicas", 1),
+                partition.replicas().size());
+    }
+
+    public List<Integer> adding(PartitionFacts partition) {
+        return quorum instanceof QuorumFacts.Available available ? available.adding().getOrDefault(partition.id(), List.of()) : List.of();
+    }
+
+    public List<PartitionFacts> where(Predicate<PartitionFacts> test) {
+        return partitions.stream().filter(test).toList();
+    }
+
+    public long windowMs() {
+        return Math.max(1, after.atMs() - before.atMs());
+    }
+
+    /** Records committed between the samples. */
+    public long written(TopicPartition partition) {
+        long end = after.ends().getOrDefault(partition, 0L);
+        return Math.max(0, end - before.ends().getOrDefault(partition, end));
+    }
+}

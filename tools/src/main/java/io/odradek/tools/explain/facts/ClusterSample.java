@@ -1,0 +1,49 @@
+package io.odradek.tools.explain.facts;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * What moves, at one moment. What was not learned has no entry.
+ *
+ * @param directories by broker, as are the metrics
+ * @param ends high watermarks
+ * @param stable last stable offsets
+ */
+public record ClusterSample(
+        long atMs,
+        Map<Integer, List<LogDirFacts>> directories,
+        Map<TopicPartition, Long> ends,
+        Map<TopicPartition, Long> stable,
+        Map<String, GroupFacts> groups,
+        Map<Integer, Map<MetricSeries, Double>> metrics) {
+    public static final ClusterSample NONE = new ClusterSample(0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+
+    public ClusterSample {
+        directories = Map.copyOf(directories);
+        ends = Map.copyOf(ends);
+        stable = Map.copyOf(stable);
+        groups = Map.copyOf(groups);
+        metrics = Map.copyOf(metrics);
+    }
+
+    public List<LogDirFacts> directoriesOf(int broker) {
+        return directories.getOrDefault(broker, List.of());
+    }
+
+    /** The directory that holds a replica. */
+    public Optional<LogDirFacts> directoryOf(int broker, TopicPartition partition) {
+        return directoriesOf(broker).stream()
+                .filter(directory -> directory.sizes().containsKey(partition))
+                .findFirst();
+    }
+
+    /** The bytes of a replica; 0 where none was seen. */
+    public long size(int broker, TopicPartition partition) {
+        return directoryOf(broker, partition)
+                .map(directory -> directory.sizes().get(partition))
+                .orElse(0L);
+    }
+}

@@ -1,8 +1,0 @@
-package io.odradek.tools.explain.facts;
-
-/**
- * Something that could not be learned.
- *
- * @param denied whether for want of rights
- */
-public record Gap(String what, String why, boolean denied) {}

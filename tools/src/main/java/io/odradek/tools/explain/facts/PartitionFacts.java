@@ -1,0 +1,37 @@
+package io.odradek.tools.explain.facts;
+
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A partition as the metadata has it.
+ *
+ * @param leader negative without one
+ * @param eligible replicas outside the ISR that have, or last had, all committed records (KIP-966)
+ */
+public record PartitionFacts(
+        TopicPartition id, int leader, List<Integer> replicas, List<Integer> isr, List<Integer> eligible) {
+
+    public PartitionFacts {
+        replicas = List.copyOf(replicas);
+        isr = List.copyOf(isr);
+        eligible = List.copyOf(eligible);
+    }
+
+    public String topic() {
+        return id.topic();
+    }
+
+    public boolean hasLeader() {
+        return leader >= 0;
+    }
+
+    public List<Integer> outOfSync() {
+        return replicas.stream().filter(replica -> !isr.contains(replica)).toList();
+    }
+
+    @Override
+    public String toString() {
+        return id.toString();
+    }
+}

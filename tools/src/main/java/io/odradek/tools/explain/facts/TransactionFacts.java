@@ -1,0 +1,17 @@
+package io.odradek.tools.explain.facts;
+
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The oldest open transaction of a partition.
+ *
+ * @param id its transactional id; null where no coordinator knows of it on this partition
+ */
+public record TransactionFacts(
+        TopicPartition partition,
+        long producerId,
+        long startOffset,
+        @Nullable String id,
+        long ageMs,
+        long timeoutMs) {}

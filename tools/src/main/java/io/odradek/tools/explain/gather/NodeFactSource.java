@@ -1,0 +1,210 @@
+package io.odradek.tools.explain.gather;
+
+import io.odradek.tools.cluster.NodeSecurity;
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.LogDirFacts;
+import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.explain.facts.MetricSeries;
+import io.odradek.tools.explain.facts.ConfigFacts;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
+import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
+import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
+
+/** Asks about brokers and controllers. */
+record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
+    private static final long FENCING_MS = 2_000;
+
+    /**
+     * @param knownBrokers brokers that are known already; they stand where the admin client reaches nobody
+     */
+    List<BrokerFacts> brokers(List<Node> knownBrokers) {
+        long startMs = DeadlineWaits.nowMs();
+        // Asking each broker by name first leaves the client with connections that work, which it then prefers.
+        Map<Integer, BrokerFacts> probedBrokers = probe(knownBrokers);
+        boolean noneResponds = !knownBrokers.isEmpty() && probedBrokers.values().stream().noneMatch(BrokerFacts::responds);
+        if (knownBrokers.isEmpty()) {
+            probedBrokers.putAll(probe(registered()));
+        }
+        if (!noneResponds && !probedBrokers.isEmpty()) {
+            // A broker that has just died looks like a wrong address until it is fenced.
+            if (probedBrokers.values().stream().anyMatch(broker -> !broker.fenced() && !broker.responds())) {
+                DeadlineWaits.sleepUntil(startMs + FENCING_MS);
+            }
+            probedBrokers.putAll(probe(registered().stream()
+                    .filter(node -> {
+                        BrokerFacts known = probedBrokers.get(node.id());
+                        return known == null || known.fenced() != node.isFenced();
+                    })
+                    .toList()));
+        }
+        return List.copyOf(probedBrokers.values());
+    }
+
+    private Collection<Node> registered() {
+        return calls.one(
+                        "the list of brokers",
+                        ms -> admin.describeCluster(new DescribeClusterOptions()
+                                        .includeFencedBrokers(true)
+                                        .timeoutMs(ms))
+                                .nodes())
+                .orElse(List.of());
+    }
+
+    private Map<Integer, BrokerFacts> probe(Collection<Node> nodes) {
+        Map<NodeAddress, Reachability> probed =
+                TcpProbe.of(nodes.stream().map(NodeFactSource::address).toList(), calls.timeout());
+        HedgedAdminCalls.Results<ConfigResource, Config> configs = calls.attempt(
+                nodes.stream()
+                        .filter(node -> !node.isFenced() && probed.get(address(node)) == Reachability.CONNECTS)
+                        .map(node -> resource(node.id()))
+                        .toList(),
+                (keys, ms) -> admin.describeConfigs(keys, new DescribeConfigsOptions().timeoutMs(ms))
+                        .values()::get);
+        Map<Integer, BrokerFacts> brokers = new TreeMap<>();
+        for (Node node : nodes) {
+            Config config = configs.values().get(resource(node.id()));
+            Throwable failure = configs.failures().get(resource(node.id()));
+            Reachability reach = probed.getOrDefault(address(node), Reachability.NO_ROUTE);
+            if (config != null || failure instanceof AuthorizationException) {
+                reach = Reachability.ANSWERS;
+            }
+            if (failure instanceof InvalidRequestException) {
+                // A broker describes no other than itself.
+                reach = Reachability.OTHER_BROKER;
+            } else if (failure != null && !(failure instanceof TimeoutException)) {
+                calls.recordMissing("the configuration of brokers (DescribeConfigs on the cluster)", failure);
+            }
+            brokers.put(
+                    node.id(),
+                    new BrokerFacts(
+                            node.id(),
+                            address(node),
+                            node.isFenced(),
+                            reach,
+                            config == null
+                                    ? ConfigFacts.UNKNOWN
+                                    : TopicFactSource.settings(
+                                            config, ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, _ -> true)));
+        }
+        return brokers;
+    }
+
+    private static NodeAddress address(Node node) {
+        return new NodeAddress(node.host(), node.port());
+    }
+
+    static ConfigResource resource(int broker) {
+        return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
+    }
+
+    /** Without a quorum this holds up the client's connections, so nothing is asked beside it. */
+    QuorumFacts quorum() {
+        String what = "the quorum (Describe on the cluster)";
+        HedgedAdminCalls.Results<String, QuorumInfo> result = calls.attempt(
+                Set.of(what),
+                HedgedAdminCalls.single(ms -> admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(ms))
+                        .quorumInfo()));
+        QuorumInfo info = result.values().get(what);
+        if (info == null) {
+            if (result.failures().get(what) instanceof RetriableException) {
+                return new QuorumFacts.Unresponsive();
+            }
+            result.failures().forEach(calls::recordMissing);
+            return new QuorumFacts.Unknown();
+        }
+        long now = info.voters().stream()
+                .mapToLong(voter -> voter.lastCaughtUpTimestamp().orElse(0))
+                .max()
+                .orElse(0);
+        List<QuorumFacts.Voter> voters = info.voters().stream()
+                .map(voter -> new QuorumFacts.Voter(
+                        voter.replicaId(),
+                        voter.lastCaughtUpTimestamp().isPresent()
+                                ? now - voter.lastCaughtUpTimestamp().getAsLong()
+                                : Long.MAX_VALUE))
+                .sorted(Comparator.comparingInt(QuorumFacts.Voter::id))
+                .toList();
+        Map<TopicPartition, List<Integer>> adding = new HashMap<>();
+        calls.one(
+                        "reassignments",
+                        ms -> admin.listPartitionReassignments(new ListPartitionReassignmentsOptions().timeoutMs(ms))
+                                .reassignments())
+                .ifPresent(moves -> moves.forEach((partition, move) -> adding.put(partition, move.addingReplicas())));
+        return new QuorumFacts.Available(info.leaderId(), voters, adding);
+    }
+
+    /** False where that is unknown, which leaves a gap. */
+    boolean isSecurityLegacy() {
+        return calls.one(
+                        "the feature levels",
+                        ms -> admin.describeFeatures(new DescribeFeaturesOptions().timeoutMs(ms))
+                                .featureMetadata())
+                .map(NodeSecurity::isLegacy)
+                .orElse(false);
+    }
+
+    Map<Integer, List<LogDirFacts>> directories(Collection<Integer> brokers) {
+        Map<Integer, Map<String, LogDirDescription>> described = calls.each(
+                "log directories (Describe on the cluster)",
+                brokers,
+                (keys, ms) -> admin.describeLogDirs(keys, new DescribeLogDirsOptions().timeoutMs(ms))
+                        .descriptions()::get);
+        Map<Integer, List<LogDirFacts>> directories = new HashMap<>();
+        described.forEach((broker, all) -> directories.put(
+                broker,
+                new TreeMap<>(all)
+                        .entrySet().stream()
+                                .map(one -> directory(one.getKey(), one.getValue()))
+                                .toList()));
+        return directories;
+    }
+
+    private static LogDirFacts directory(String path, LogDirDescription described) {
+        Map<TopicPartition, Long> sizes = new HashMap<>();
+        described.replicaInfos().forEach((partition, replica) -> {
+            if (!replica.isFuture()) {
+                sizes.put(partition, Math.max(0, replica.size()));
+            }
+        });
+        return new LogDirFacts(
+                path,
+                described.error() != null,
+                described.usableBytes().orElse(-1),
+                described.totalBytes().orElse(-1),
+                sizes);
+    }
+
+    Map<Integer, Map<MetricSeries, Double>> metrics(List<BrokerFacts> brokers) {
+        Map<Integer, NodeAddress> addresses = new HashMap<>();
+        brokers.forEach(broker -> broker.metrics().ifPresent(address -> addresses.put(broker.id(), address)));
+        return DeadlineWaits.inParallel(
+                addresses.keySet(),
+                calls.timeout(),
+                id -> () -> MetricsScraper.from(Objects.requireNonNull(addresses.get(id))));
+    }
+}

@@ -1,0 +1,154 @@
+package io.odradek.tools.explain.gather;
+
+import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.ConfigFacts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Asks about topics, some hundred at a time, and keeps only what rules need. */
+record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
+    private static final int TOPICS_PER_REQUEST = 500;
+    private static final int MAX_PARTITIONS = 100_000;
+
+    Set<String> names() {
+        return calls.one(
+                        "the list of topics",
+                        ms -> admin.listTopics(new ListTopicsOptions()
+                                        .listInternal(true)
+                                        .timeoutMs(ms))
+                                .names())
+                .orElse(Set.of());
+    }
+
+    List<PartitionFacts> partitions(Collection<String> topics) {
+        List<PartitionFacts> partitions = new ArrayList<>();
+        for (List<String> chunk : chunks(topics)) {
+            if (partitions.size() >= MAX_PARTITIONS) {
+                calls.recordMissing(
+                        "topics from " + chunk.getFirst() + " on",
+                        "one question covers " + MAX_PARTITIONS + " partitions");
+                break;
+            }
+            HedgedAdminCalls.Results<String, TopicDescription> described = calls.attempt(
+                    chunk,
+                    (keys, ms) -> admin.describeTopics(keys, new DescribeTopicsOptions().timeoutMs(ms))
+                            .topicNameValues()::get);
+            new TreeMap<>(described.values())
+                    .forEach(
+                            (name, topic) -> topic.partitions().forEach(info -> partitions.add(partition(name, info))));
+            if (timedOut("partitions (Describe on their topics)", described)) {
+                break;
+            }
+        }
+        return partitions;
+    }
+
+    Map<String, ConfigFacts> settings(Stream<PartitionFacts> partitions) {
+        Map<String, ConfigFacts> settings = new HashMap<>();
+        Map<ConfigFacts, ConfigFacts> shared = new HashMap<>();
+        for (List<String> chunk : chunks(partitions.map(PartitionFacts::topic).toList())) {
+            HedgedAdminCalls.Results<ConfigResource, Config> described = calls.attempt(
+                    chunk.stream()
+                            .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                            .toList(),
+                    (keys, ms) -> admin.describeConfigs(keys, new DescribeConfigsOptions().timeoutMs(ms))
+                            .values()::get);
+            described.values().forEach((topic, config) -> {
+                ConfigFacts found = settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicFactSource::isRelevant);
+                settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
+            });
+            if (timedOut("the configuration of topics (DescribeConfigs on them)", described)) {
+                break;
+            }
+        }
+        return settings;
+    }
+
+    private static boolean isRelevant(String key) {
+        return ProposedConfigChange.TOPIC_KEYS.containsValue(key) || key.endsWith(".throttled.replicas");
+    }
+
+    static ConfigFacts settings(Config config, ConfigEntry.ConfigSource ownSource, Predicate<String> wanted) {
+        Map<String, String> values = new HashMap<>();
+        Set<String> own = new HashSet<>();
+        for (ConfigEntry entry : config.entries()) {
+            if (entry.value() != null && wanted.test(entry.name())) {
+                values.put(entry.name(), entry.value());
+                if (entry.source() == ownSource) {
+                    own.add(entry.name());
+                }
+            }
+        }
+        return new ConfigFacts(values, own);
+    }
+
+    /** Notes the gaps. After one time-out the other portions are not waited for. */
+    private boolean timedOut(String what, HedgedAdminCalls.Results<?, ?> results) {
+        results.failures().values().forEach(failure -> calls.recordMissing(what, failure));
+        return results.failures().values().stream().anyMatch(TimeoutException.class::isInstance);
+    }
+
+    Map<TopicPartition, Long> offsets(
+            Collection<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> spec, IsolationLevel level) {
+        Map<TopicPartition, ListOffsetsResult.ListOffsetsResultInfo> listed = calls.each(
+                "the offsets of some partitions",
+                partitions,
+                (keys, ms) -> admin.listOffsets(
+                        keys.stream().collect(Collectors.toMap(key -> key, spec)),
+                        new ListOffsetsOptions(level).timeoutMs(ms))::partitionResult);
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        listed.forEach((partition, info) -> offsets.put(partition, info.offset()));
+        return offsets;
+    }
+
+    private static List<List<String>> chunks(Collection<String> topics) {
+        return topics.stream()
+                .distinct()
+                .sorted()
+                .gather(Gatherers.windowFixed(TOPICS_PER_REQUEST))
+                .toList();
+    }
+
+    private static PartitionFacts partition(String topic, TopicPartitionInfo info) {
+        List<Integer> eligible = ids(info.elr());
+        return new PartitionFacts(
+                new TopicPartition(topic, info.partition()),
+                info.leader() == null ? -1 : info.leader().id(),
+                ids(info.replicas()),
+                ids(info.isr()),
+                eligible.isEmpty() ? ids(info.lastKnownElr()) : eligible);
+    }
+
+    private static List<Integer> ids(@Nullable List<Node> nodes) {
+        return nodes == null ? List.of() : nodes.stream().map(Node::id).toList();
+    }
+}

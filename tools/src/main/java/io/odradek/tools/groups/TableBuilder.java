@@ -1,0 +1,48 @@
+package io.odradek.tools.groups;
+
+import io.odradek.tools.groups.Columns.Column;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A table in {@link Columns} with a row for each of some things. An empty {@link Optional} is a dash. Pure. */
+final class TableBuilder<T> {
+    /** How wide a column of names is at least. */
+    static final int NAME = 15;
+
+    private final Collection<T> rows;
+    private final List<Column> columns = new ArrayList<>();
+
+    TableBuilder(Collection<T> rows) {
+        this.rows = rows;
+    }
+
+    TableBuilder<T> column(String header, int width, Function<T, ?> cell) {
+        return columnIf(true, header, width, cell);
+    }
+
+    TableBuilder<T> columnIf(boolean shown, String header, int width, Function<T, ?> cell) {
+        if (shown) {
+            columns.add(Column.of(
+                    header,
+                    width,
+                    rows.stream().map(row -> text(cell.apply(row))).toList()));
+        }
+        return this;
+    }
+
+    /** The lines, with one more column, which is not padded. */
+    List<String> last(String header, Function<T, ?> cell) {
+        return column(header, 0, cell).lines();
+    }
+
+    List<String> lines() {
+        return Columns.lines(columns);
+    }
+
+    private static String text(Object cell) {
+        return cell instanceof Optional<?> maybe ? maybe.map(Object::toString).orElse("-") : cell.toString();
+    }
+}

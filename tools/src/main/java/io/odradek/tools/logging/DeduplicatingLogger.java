@@ -1,0 +1,64 @@
+package io.odradek.tools.logging;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+
+/** Passes on what is news. */
+final class DeduplicatingLogger extends LegacyAbstractLogger {
+    private static final long serialVersionUID = 1;
+
+    private final transient Logger delegate;
+    private final transient RepeatFilter filter;
+
+    DeduplicatingLogger(Logger delegate, RepeatFilter filter) {
+        this.name = delegate.getName();
+        this.delegate = delegate;
+        this.filter = filter;
+    }
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+            Level level,
+            @Nullable Marker marker,
+            String pattern,
+            Object @Nullable [] arguments,
+            @Nullable Throwable thrown) {
+        String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
+        filter.filter(message, System.nanoTime())
+                .ifPresent(text -> delegate.atLevel(level).setCause(thrown).log(text));
+    }
+
+    @Override
+    protected @Nullable String getFullyQualifiedCallerName() {
+        return null;
+    }
+
+    @Override
+    public boolean isTraceEnabled() {
+        return delegate.isTraceEnabled();
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+        return delegate.isDebugEnabled();
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+        return delegate.isInfoEnabled();
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+        return delegate.isWarnEnabled();
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+        return delegate.isErrorEnabled();
+    }
+}

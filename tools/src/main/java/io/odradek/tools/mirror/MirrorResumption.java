@@ -1,0 +1,143 @@
+package io.odradek.tools.mirror;
+
+import io.odradek.tools.cli.Json;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.tools.mirror.compare.MirrorFinding;
+import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.read.PartitionResult;
+import io.odradek.tools.mirror.read.ClusterGroups;
+import io.odradek.tools.mirror.read.ComparisonResult;
+import io.odradek.tools.mirror.read.ComparisonScope;
+import io.odradek.tools.mirror.read.MirrorCluster;
+import io.odradek.tools.mirror.read.ClusterComparison;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Tells MirrorMaker what a target has already, so that a mirror back to the old cluster copies only what is new. */
+final class MirrorResumption implements SwitchOperation {
+    /** Connect's default. */
+    private static final int PARTITIONS = 25;
+
+    private final MirrorCluster source;
+    private final MirrorCluster target;
+    private final MirrorFlow flow;
+    private final Set<FindingKind> allowed = EnumSet.of(FindingKind.BEHIND, FindingKind.APPENDED, FindingKind.TOPIC);
+    private final ComparisonResult outcome;
+
+    MirrorResumption(MirrorCluster source, MirrorCluster target, ComparisonScope given, MirrorFlow flow) throws InterruptedException, ExecutionException {
+        this.source = source;
+        this.target = target;
+        this.flow = flow;
+        allowed.addAll(given.allowed());
+        this.outcome = ClusterComparison.of(
+                source,
+                target,
+                new ComparisonScope(
+                        given.topics(),
+                        null,
+                        given.prefix(),
+                        EnumSet.allOf(ComparisonScope.Part.class),
+                        Set.of(),
+                        allowed,
+                        given.isolation(),
+                        given.timeout(),
+                        given.depth(),
+                        given.threads(),
+                        given.workDir()));
+    }
+
+    @Override
+    public List<MirrorFinding> blockers() {
+        var blockers = new ArrayList<>(outcome.findings());
+        blockers.removeIf(finding -> !finding.isFailure(allowed));
+        running(flow, target).ifPresent(blockers::add);
+        running(flow.reverse(), source).ifPresent(blockers::add);
+        return blockers;
+    }
+
+    private static Optional<MirrorFinding> running(MirrorFlow flow, MirrorCluster flowTarget) {
+        return new ClusterGroups(flowTarget)
+                .workers()
+                .filter(groups -> groups.contains(flow.group()))
+                .map(_ -> new MirrorFinding(
+                        FindingKind.POSITION,
+                        "MirrorMaker " + flow,
+                        "has workers on %s; stop them first".formatted(flowTarget)));
+    }
+
+    @Override
+    public void describe(PrintWriter out) {
+        TablePrinter.print(
+                out,
+                List.of("TOPIC", "PARTITION", "COPY-FROM", "SOURCE-END"),
+                outcome.partitions().stream()
+                        .map(compared -> {
+                            var half = compared.pair().source();
+                            long from = compared.lastCopied()
+                                            .orElse(compared.source().start() - 1)
+                                    + 1;
+                            return List.of(
+                                    half.partition().topic(),
+                                    "" + half.partition().partition(),
+                                    "" + from,
+                                    "" + half.end());
+                        })
+                        .toList());
+        if (new ClusterGroups(source).workers().isEmpty()
+                || new ClusterGroups(target).workers().isEmpty()) {
+            out.printf(
+                    "%nOld brokers do not tell whether MirrorMaker runs: neither %s nor %s may.%n",
+                    flow, flow.reverse());
+        }
+    }
+
+    @Override
+    public void execute() {
+        String topic = flow.offsetsTopic();
+        if (!target.topics().contains(topic)) {
+            int brokers = target.await(
+                            "count brokers", target.admin().describeCluster().nodes())
+                    .size();
+            var newTopic = new NewTopic(topic, PARTITIONS, (short) Math.min(3, brokers))
+                    .configs(Map.of("cleanup.policy", "compact"));
+            target.await(
+                    "create " + topic,
+                    target.admin().createTopics(List.of(newTopic)).all());
+        }
+        Properties settings = target.properties();
+        // Repeats do no harm here, and old message formats know no idempotence.
+        settings.put("enable.idempotence", "false");
+        settings.put("acks", "all");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            var sent = outcome.partitions().stream()
+                    .map(compared -> producer.send(offsetRecord(compared)))
+                    .toList();
+            sent.forEach(future -> target.await("write to " + topic, future));
+        }
+    }
+
+    /** Connect looks a key up by its bytes, so the order of the names counts. */
+    private ProducerRecord<String, String> offsetRecord(PartitionResult result) {
+        TopicPartition partition = result.pair().source().partition();
+        var sourcePartition =
+                Json.object("cluster", flow.source(), "partition", partition.partition(), "topic", partition.topic());
+        OptionalLong last = result.lastCopied();
+        return new ProducerRecord<>(
+                flow.offsetsTopic(),
+                Json.write(List.of("MirrorSourceConnector", sourcePartition)),
+                last.isEmpty() ? null : Json.write(Json.object("offset", last.getAsLong())));
+    }
+}

@@ -1,0 +1,21 @@
+package io.odradek.tools.mirror.compare;
+
+/**
+ * What a partition's copy is held to. It comes from the settings of the source: a target that keeps less has lost records.
+ *
+ * @param requiredEnd the source's records before this offset must be on the target; later ones may be
+ * @param compacted whether compaction may remove records
+ * @param retentionMs the age up to which retention may not remove a record
+ * @param sameOffsets whether a copy must have the offset of its original
+ */
+public record ComparisonCriteria(long requiredEnd, boolean compacted, long retentionMs, boolean sameOffsets) {
+    public static ComparisonCriteria of(MirroredTopicConfig source, long requiredEnd, boolean sameOffsets) {
+        String policy = source.values().getOrDefault("cleanup.policy", "");
+        long ms = source.number("retention.bytes") >= 0 ? 0 : source.number("retention.ms");
+        return new ComparisonCriteria(
+                requiredEnd,
+                policy.contains("compact"),
+                policy.contains("delete") && ms >= 0 ? ms : Long.MAX_VALUE,
+                sameOffsets);
+    }
+}

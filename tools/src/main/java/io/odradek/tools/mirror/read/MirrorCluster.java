@@ -1,0 +1,170 @@
+package io.odradek.tools.mirror.read;
+
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.mirror.compare.MirroredTopicConfig;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** One of the two clusters. Thread-safe, as its admin client is. */
+public final class MirrorCluster implements AutoCloseable {
+    private final String name;
+    private final Properties properties;
+    private final Admin admin;
+
+    /**
+     * @param name what messages call it
+     */
+    public MirrorCluster(String name, Properties properties) {
+        this.name = name;
+        this.properties = properties;
+        try {
+            this.admin = Admin.create(properties);
+        } catch (KafkaException e) {
+            throw failure("connect", e);
+        }
+    }
+
+    public Admin admin() {
+        return admin;
+    }
+
+    /** A copy of the clients' settings. */
+    public Properties properties() {
+        var copy = new Properties();
+        copy.putAll(properties);
+        return copy;
+    }
+
+    public String address() {
+        return properties.getProperty("bootstrap.servers", "");
+    }
+
+    public String clusterId() {
+        return String.valueOf(await("connect", admin.describeCluster().clusterId()));
+    }
+
+    /** Whether its brokers are from before Kafka 2.4, told by a harmless question that came with that release. */
+    public boolean isOld() {
+        return failsWith(
+                "connect",
+                admin.listPartitionReassignments(Set.of()).reassignments(),
+                UnsupportedVersionException.class);
+    }
+
+    /** Without those in which the brokers keep their own state. */
+    public Set<String> topics() {
+        return await("list topics", admin.listTopics().names());
+    }
+
+    public Map<String, TopicDescription> describe(Collection<String> topics) {
+        return await("describe topics", admin.describeTopics(topics).allTopicNames());
+    }
+
+    public Map<String, MirroredTopicConfig> settings(Collection<String> topics) {
+        var resources = topics.stream()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList();
+        var settings = new HashMap<String, MirroredTopicConfig>();
+        await("read the topics' settings", admin.describeConfigs(resources).all())
+                .forEach((topic, config) -> {
+                    var known = config.entries().stream()
+                            .filter(entry -> entry.value() != null)
+                            .toList();
+                    settings.put(
+                            topic.name(),
+                            new MirroredTopicConfig(
+                                    known.stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
+                                    known.stream()
+                                            .filter(entry ->
+                                                    entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                                            .map(ConfigEntry::name)
+                                            .collect(Collectors.toSet())));
+                });
+        return settings;
+    }
+
+    /** High watermarks. */
+    public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
+        var latest = partitions.stream().collect(Collectors.toMap(p -> p, _ -> OffsetSpec.latest()));
+        var ends = new HashMap<TopicPartition, Long>();
+        await("find the ends of the partitions", admin.listOffsets(latest).all())
+                .forEach((p, end) -> ends.put(p, end.offset()));
+        return ends;
+    }
+
+    /** Empty where the brokers have no authorizer. */
+    public Optional<Set<AclBinding>> acls() {
+        String action = "list ACLs (--skip acls does without)";
+        var acls = admin.describeAcls(AclBindingFilter.ANY).values();
+        return failsWith(action, acls, SecurityDisabledException.class)
+                ? Optional.empty()
+                : Optional.of(Set.copyOf(await(action, acls)));
+    }
+
+    /**
+     * @param action completes "cannot"
+     */
+    public <T> T await(String action, Future<T> future) {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw failure(action, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure(action, e);
+        }
+    }
+
+    /** Whether the answer is that error; a missing right is taken for "no". */
+    private boolean failsWith(String action, Future<?> future, Class<? extends Exception> error) {
+        try {
+            await(action, future);
+            return false;
+        } catch (CommandException e) {
+            if (error.isInstance(e.getCause()) || e.getCause() instanceof AuthorizationException) {
+                return error.isInstance(e.getCause());
+            }
+            throw e;
+        }
+    }
+
+    CommandException failure(String action, Throwable e) {
+        Throwable cause = Launcher.cause(e);
+        String reason = cause instanceof TimeoutException
+                ? "no answer in time; check the address, the security settings, and that the brokers run"
+                : Launcher.errorMessage(cause);
+        return new CommandException("On %s, cannot %s: %s".formatted(this, action, reason), cause);
+    }
+
+    @Override
+    public String toString() {
+        return "%s (%s)".formatted(name, address());
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ofSeconds(1));
+    }
+}

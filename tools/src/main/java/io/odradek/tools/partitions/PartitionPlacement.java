@@ -1,0 +1,17 @@
+package io.odradek.tools.partitions;
+
+import java.util.List;
+
+/**
+ * Where a partition is.
+ *
+ * @param replicas the preferred leader first
+ */
+public record PartitionPlacement(List<Integer> replicas, List<Integer> isr, int leader) {
+    public static final int NO_LEADER = -1;
+
+    /** Whether it has a leader and all its replicas in sync. */
+    public boolean isFullyReplicated() {
+        return leader != NO_LEADER && isr.containsAll(replicas);
+    }
+}

@@ -1,0 +1,66 @@
+package io.odradek.tools.perf;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a run's records at their pace.
+ *
+ * @param keys null for records without
+ * @param transactionMs how long a transaction lasts; 0 for none at all
+ */
+record ProducerPerfLoop(
+        String topic, long records, ThroughputThrottler throttler, @Nullable Payloads keys, Payloads values, long transactionMs) {
+
+    /** The client bounds the bytes it holds; of tiny records the objects around them are more. */
+    private static final int IN_FLIGHT_MAX = 1_000_000;
+
+    /** Returns when every record has got its answer, or none will. */
+    void run(Producer<byte[], byte[]> producer, ProducerPerfStats report) throws InterruptedException {
+        if (transactionMs > 0) {
+            producer.initTransactions();
+        }
+        Semaphore permits = new Semaphore(IN_FLIGHT_MAX);
+        long startNanos = System.nanoTime();
+        long transactionStartMs = 0;
+        boolean open = false;
+        for (long number = 0; number < records && !report.hasOnlyFailures(); number++) {
+            TimeUnit.NANOSECONDS.sleep(throttler.waitNanos(number, System.nanoTime() - startNanos));
+            if (transactionMs > 0 && !open) {
+                producer.beginTransaction();
+                transactionStartMs = report.nowMs();
+                open = true;
+            }
+            permits.acquire();
+            send(producer, report, number, permits);
+            if (open && report.nowMs() - transactionStartMs >= transactionMs) {
+                producer.commitTransaction();
+                open = false;
+            }
+        }
+        if (!report.hasOnlyFailures()) {
+            if (open) {
+                producer.commitTransaction();
+            }
+            producer.flush();
+        }
+    }
+
+    private void send(Producer<byte[], byte[]> producer, ProducerPerfStats report, long number, Semaphore permits) {
+        byte[] key = keys == null ? null : keys.of(number);
+        byte[] value = values.of(number);
+        int size = value.length;
+        long sentMs = report.nowMs();
+        var _ = producer.send(new ProducerRecord<>(topic, key, value), (_, e) -> {
+            permits.release();
+            if (e == null) {
+                report.written(size, sentMs);
+            } else {
+                report.failed(e);
+            }
+        });
+    }
+}

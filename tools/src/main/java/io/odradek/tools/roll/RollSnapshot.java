@@ -1,0 +1,133 @@
+package io.odradek.tools.roll;
+
+import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.partitions.StopSafety;
+import io.odradek.tools.partitions.StopSafety.Verdict;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The cluster at one moment, and what follows from it for a restart. Pure.
+ *
+ * @param serving brokers that are not fenced
+ * @param caughtUpAtMs when each voter last had the whole metadata log, by the active controller's clock
+ * @param minInSync {@code min.insync.replicas} by topic
+ */
+record RollSnapshot(
+        Map<Integer, RollNode> members,
+        Set<Integer> serving,
+        int activeController,
+        Map<Integer, Long> caughtUpAtMs,
+        Map<TopicPartition, PartitionPlacement> partitions,
+        Map<String, Integer> minInSync) {
+
+    long controllerNowMs() {
+        return caughtUpAtMs.values().stream().mapToLong(at -> at).max().orElse(0);
+    }
+
+    boolean isInQuorum(int id) {
+        long at = caughtUpAtMs.getOrDefault(id, -1L);
+        return id == activeController || (at >= 0 && controllerNowMs() - at <= StopSafety.VOTER_BEHIND_MS_MAX);
+    }
+
+    boolean isUp(RollNode node) {
+        return node.broker() ? serving.contains(node.id()) : isInQuorum(node.id());
+    }
+
+    /** What is down comes first, for others may wait for it; the active controller last, so that it changes once. */
+    List<RollNode> order(Collection<RollNode> nodes) {
+        return nodes.stream()
+                .sorted(Comparator.comparing(this::isUp)
+                        .thenComparing(n -> n.id() == activeController)
+                        .thenComparingInt(RollNode::id))
+                .toList();
+    }
+
+    /** What stopping the node costs however long one waits. */
+    Optional<String> downtime(RollNode node) {
+        if (!isUp(node)) {
+            return Optional.empty();
+        }
+        var safety = new StopSafety(Set.of(node.id()));
+        if (safety.ofQuorum(caughtUpAtMs.size(), caughtUpAtMs.keySet()) != Verdict.SAFE) {
+            return Optional.of("a quorum of %d has no majority without it".formatted(caughtUpAtMs.size()));
+        }
+        return summarize(select((p, at) -> safety.ofPartition(at.replicas(), at.replicas(), minIsr(p)) != Verdict.SAFE))
+                .map(partitionList ->
+                        "%s would refuse acks=all, having no more replicas than min.insync.replicas".formatted(partitionList));
+    }
+
+    /** What must pass before the node may stop. What never has a replica to spare must at least be whole. */
+    Optional<String> blocker(RollNode node) {
+        var safety = new StopSafety(Set.of(node.id()));
+        List<Integer> inQuorum =
+                caughtUpAtMs.keySet().stream().filter(this::isInQuorum).toList();
+        if (safety.ofQuorum(caughtUpAtMs.size(), inQuorum) == Verdict.UNSAFE) {
+            List<Integer> behind = caughtUpAtMs.keySet().stream()
+                    .filter(id -> !isInQuorum(id))
+                    .sorted()
+                    .toList();
+            return Optional.of("controllers %s to catch up, or the quorum would lose its majority".formatted(behind));
+        }
+        var atRisk = select((p, at) -> safety.ofPartition(
+                        at.replicas(),
+                        at.isr().stream().filter(serving::contains).toList(),
+                        minIsr(p))
+                == Verdict.UNSAFE);
+        return summarize(atRisk)
+                .map(partitionList -> "more replicas of %s to be in sync, or too few would be left for min.insync.replicas"
+                        .formatted(partitionList));
+    }
+
+    /**
+     * What the node lacks to be back.
+     *
+     * @param sinceMs by the controller's clock: what a voter did until then may have been its former life
+     */
+    Optional<String> pendingRecovery(RollNode node, long sinceMs) {
+        if (node.broker() && !serving.contains(node.id())) {
+            return Optional.of("it to register and be unfenced");
+        }
+        if (node.voter()
+                && node.id() != activeController
+                && !(isInQuorum(node.id()) && caughtUpAtMs.getOrDefault(node.id(), -1L) > sinceMs)) {
+            return Optional.of("it to catch up with the quorum");
+        }
+        // Nobody can catch up with a partition whose last leader is another node that is down.
+        return summarize(select((_, at) -> at.replicas().contains(node.id())
+                        && !at.isr().contains(node.id())
+                        && (at.leader() != PartitionPlacement.NO_LEADER || serving.containsAll(at.replicas()))))
+                .map(partitionList -> "it to be in sync in " + partitionList);
+    }
+
+    /** The partitions that the node should lead and could, but does not. */
+    List<TopicPartition> preferredButNotLed(RollNode node) {
+        return select((_, at) ->
+                at.replicas().getFirst() == node.id() && at.isr().contains(node.id()) && at.leader() != node.id());
+    }
+
+    private int minIsr(TopicPartition partition) {
+        return minInSync.getOrDefault(partition.topic(), 1);
+    }
+
+    private List<TopicPartition> select(BiPredicate<TopicPartition, PartitionPlacement> test) {
+        return partitions.entrySet().stream()
+                .filter(e -> test.test(e.getKey(), e.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    static Optional<String> summarize(List<TopicPartition> partitions) {
+        return partitions.stream()
+                .findFirst()
+                .map(first -> partitions.size() == 1
+                        ? first.toString()
+                        : "%d partitions (such as %s)".formatted(partitions.size(), first));
+    }
+}

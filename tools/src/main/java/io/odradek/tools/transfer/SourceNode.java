@@ -1,0 +1,94 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.transfer.plan.TransferFindings;
+import io.odradek.wire.control.inventory.StoredReplica;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Where the original is.
+ *
+ * @param logDirs none on a mere controller
+ */
+record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
+
+    static final String METADATA_LOG = "__cluster_metadata-0";
+
+    /** Those of {@code server.properties} that decide what is kept, and who may see it. */
+    private static final Pattern CRITICAL_KEYS = Pattern.compile(
+            "log\\.retention\\.(ms|minutes|hours|bytes)|log\\.cleanup\\.policy|offsets\\.retention\\.minutes|authorizer\\.class\\.name");
+
+    /** Of any release's {@code server.properties}. */
+    static SourceNode of(Path config) {
+        Properties settings = PropertyArguments.load(config);
+        List<Path> logDirs = Stream.of("log.dirs", "log.dir")
+                .map(key -> paths(settings, key))
+                .filter(paths -> !paths.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        Path metadataDir = Stream.concat(paths(settings, "metadata.log.dir").stream(), logDirs.stream())
+                .findFirst()
+                .orElseThrow(() -> new CommandException(config + " has no log.dirs: write there where the node's data is."));
+        boolean broker = !list(settings, "process.roles").equals(List.of("controller"));
+        return new SourceNode(broker ? logDirs : List.of(), metadataDir, settings);
+    }
+
+    private static List<Path> paths(Properties settings, String key) {
+        return list(settings, key).stream()
+                .map(name -> Path.of(name).toAbsolutePath().normalize())
+                .distinct()
+                .toList();
+    }
+
+    private static List<String> list(Properties settings, String key) {
+        return Arrays.stream(settings.getProperty(key, "").split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+
+    List<Path> directories() {
+        return Stream.concat(logDirs.stream(), Stream.of(metadataDir))
+                .distinct()
+                .toList();
+    }
+
+    Path partitionDirectory(StoredReplica replica) {
+        return logDirs.get(replica.getDirectory()).resolve(replica.getTopic() + "-" + replica.getPartition());
+    }
+
+    List<Integer> configuredVoters() {
+        return list(settings, "controller.quorum.voters").stream()
+                .filter(voter -> voter.matches("\\d{1,9}@.*"))
+                .map(voter -> Integer.valueOf(voter.split("@")[0]))
+                .toList();
+    }
+
+    /** 0 where it is not set, or counted for no partition. */
+    int minInsyncReplicas() {
+        String value = settings.getProperty("min.insync.replicas", "").strip();
+        return !logDirs.isEmpty() && value.matches("\\d{1,9}") ? Integer.parseInt(value) : 0;
+    }
+
+    void compareSettings(Path newConfig, TransferFindings findings) {
+        Properties newSettings = PropertyArguments.load(newConfig);
+        Stream.of(settings, newSettings)
+                .flatMap(each -> each.stringPropertyNames().stream())
+                .filter(CRITICAL_KEYS.asMatchPredicate())
+                .sorted()
+                .filter(key -> !list(settings, key).equals(list(newSettings, key)))
+                .forEach(key -> findings.notes()
+                        .add("%s was %s, and is %s in %s"
+                                .formatted(
+                                        key,
+                                        settings.getProperty(key, "not set"),
+                                        newSettings.getProperty(key, "not set"),
+                                        newConfig)));
+    }
+}

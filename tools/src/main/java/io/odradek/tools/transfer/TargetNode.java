@@ -1,0 +1,37 @@
+package io.odradek.tools.transfer;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node is going to be.
+ *
+ * @param config its {@code server.properties}
+ * @param controller null on a mere broker
+ * @param apache whether Apache Kafka will run it
+ */
+public record TargetNode(
+        Path config,
+        int id,
+        boolean broker,
+        List<Path> logDirs,
+        Path metadataDir,
+        @Nullable Controller controller,
+        boolean apache) {
+
+    /** @param dynamic whether the voters are kept in the log, not configured */
+    public record Controller(String listener, String host, int port, boolean dynamic) {}
+
+    /** Each once, those of {@code log.dirs} first. */
+    List<Path> directories() {
+        return Stream.concat(logDirs.stream(), Stream.of(metadataDir))
+                .distinct()
+                .toList();
+    }
+
+    String verb() {
+        return apache ? "export" : "import";
+    }
+}

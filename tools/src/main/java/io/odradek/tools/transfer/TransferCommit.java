@@ -1,0 +1,162 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.log.dir.InitialVoters;
+import io.odradek.log.dir.MetaProperties;
+import io.odradek.log.dir.ReplicaFolder;
+import io.odradek.log.dir.TransferFiles;
+import io.odradek.log.io.DirectoryLock;
+import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.partition.CheckpointFile;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.JournalTicket;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.overlay.OverlayDisk;
+import io.odradek.tools.transfer.plan.ClusterTransferPlan;
+import io.odradek.tools.transfer.plan.TransferFindings;
+import io.odradek.wire.control.inventory.Inventory;
+import io.odradek.wire.control.inventory.Origin;
+import io.odradek.wire.control.inventory.Receipt;
+import io.odradek.wire.control.inventory.StoredReplica;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Deletes of the original what was taken over. Its {@code meta.properties} are renamed first: nobody starts on half of it, and
+ * a commit that was interrupted knows that it has decided.
+ */
+record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
+
+    private static final String COMMITTED_MARKER = "meta.properties.committed";
+    private static final List<String> BOOKKEEPING = List.of(
+            SourceNode.METADATA_LOG,
+            CheckpointFile.RECOVERY_POINTS,
+            CheckpointFile.HIGH_WATERMARKS,
+            CheckpointFile.CLEANED_OFFSETS,
+            CheckpointFile.LOG_START_OFFSETS,
+            NodeInventoryReader.CLEAN_SHUTDOWN,
+            DirectoryLock.FILE_NAME,
+            TransferFiles.RECEIPT,
+            TransferFiles.INITIAL_METADATA,
+            InitialVoters.FILE_NAME,
+            "bootstrap.checkpoint",
+            ".served-offset",
+            ".served-offset.copy",
+            ".disk-probe",
+            ".metadata-history",
+            ".page-cache",
+            ".flush-failed",
+            ".metadata-log-begun");
+
+    /** Coordinators write here as soon as the original runs, be it only to be compared. */
+    private static final Set<String> INTERNAL =
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+    void run(boolean acceptLoss) throws IOException {
+        TargetDirectories directories = new TargetDirectories(disk, node);
+        for (Path directory : node.directories()) {
+            if (directories.receipt(directory).isEmpty() || !disk.exists(MetaProperties.fileIn(directory))) {
+                throw new CommandException(
+                        "%s holds no finished %s: run it without --commit first, start the cluster and check it."
+                                .formatted(directory, node.verb()));
+            }
+        }
+        Path first = node.directories().getFirst();
+        Receipt receipt = directories.receipt(first).orElseThrow();
+        if (receipt.getMetadataDir().isEmpty()) {
+            out.println("This node is a new one: it has no original.");
+            return;
+        }
+        if ((receipt.getTaken().getOrigin() == Origin.ODRADEK) != node.apache()) {
+            throw new CommandException(
+                    "%s was not filled by an %s: --config names the node that stays.".formatted(first, node.verb()));
+        }
+        SourceNode old = new SourceNode(
+                receipt.getLogDirsList().stream().map(Path::of).toList(),
+                Path.of(receipt.getMetadataDir()),
+                new Properties());
+        if (!receipt.getCommitted()) {
+            // The new directories may have been moved to where the old ones were.
+            directories.requireDisjointFrom(old);
+            try (DirectoryLocks locks = new DirectoryLocks()) {
+                locks.lockShared(old.directories());
+                if (!disk.exists(old.directories().getFirst().resolve(COMMITTED_MARKER))) {
+                    requireUnchanged(old, receipt.getTaken(), acceptLoss);
+                }
+                delete(old, receipt.getTaken());
+            }
+            TransferFiles.write(
+                    disk,
+                    first.resolve(TransferFiles.RECEIPT),
+                    receipt.toBuilder().setCommitted(true).build().toByteArray());
+        }
+        for (Path directory : old.directories()) {
+            disk.delete(directory.resolve(COMMITTED_MARKER));
+            disk.list(directory).forEach(leftover -> out.println("Left, for it was not taken over: " + leftover));
+        }
+        out.printf("Committed: the original of node %d is deleted from %s.%n", node.id(), old.directories());
+    }
+
+    private void requireUnchanged(SourceNode old, Inventory taken, boolean acceptLoss) throws IOException {
+        Inventory.Builder now;
+        try (OverlayDisk original = new OverlayDisk(disk)) {
+            now = new NodeInventoryReader(original, old, new TransferFindings()).logs(node);
+        }
+        if (!now.getClusterId().equals(taken.getClusterId())) {
+            throw new CommandException("%s belong to another cluster now, %s: there is nothing to commit."
+                    .formatted(old.directories(), now.getClusterId()));
+        }
+        Map<Partition, StoredReplica> before =
+                taken.getReplicasList().stream().collect(Collectors.toMap(ClusterTransferPlan::name, replica -> replica));
+        for (StoredReplica replica : now.getReplicasList()) {
+            StoredReplica atTransfer = before.getOrDefault(ClusterTransferPlan.name(replica), replica);
+            boolean written = replica.getEndOffset() > atTransfer.getEndOffset()
+                    || (atTransfer.hasTopicId() && !atTransfer.getTopicId().equals(replica.getTopicId()));
+            if (written && !acceptLoss && !INTERNAL.contains(replica.getTopic())) {
+                throw new CommandException(
+                        "%s was written to after the %s (it ended at offset %d, and now at %d). Nothing was deleted: copy those records, or give them up with --accept-loss."
+                                .formatted(
+                                        old.partitionDirectory(replica), node.verb(), atTransfer.getEndOffset(), replica.getEndOffset()));
+            }
+        }
+    }
+
+    /** Whether a log that was not taken over may have records in it. */
+    private boolean needsJournal(Path directory) throws IOException {
+        for (Path entry : disk.list(directory)) {
+            if (ReplicaFolder.replica(String.valueOf(entry.getFileName())) != null
+                    && disk.isDirectory(entry)
+                    && JournalTicket.isIn(disk, entry)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void delete(SourceNode old, Inventory taken) throws IOException {
+        for (Path directory : old.directories()) {
+            if (disk.exists(MetaProperties.fileIn(directory))) {
+                disk.rename(MetaProperties.fileIn(directory), directory.resolve(COMMITTED_MARKER));
+            }
+            disk.syncDirectory(directory);
+        }
+        for (StoredReplica replica : taken.getReplicasList()) {
+            TargetDirectories.deleteTree(disk, old.partitionDirectory(replica));
+        }
+        for (Path directory : old.directories()) {
+            if (!needsJournal(directory)) {
+                disk.delete(directory.resolve(Journal.NAME));
+            }
+            for (String name : BOOKKEEPING) {
+                TargetDirectories.deleteTree(disk, directory.resolve(name));
+            }
+            disk.syncDirectory(directory);
+        }
+    }
+}

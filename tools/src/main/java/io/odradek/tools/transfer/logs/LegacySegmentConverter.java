@@ -1,0 +1,141 @@
+package io.odradek.tools.transfer.logs;
+
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.MalformedRecordException;
+import io.odradek.log.batch.MessageSetReader;
+import io.odradek.log.batch.TimestampType;
+import io.odradek.log.batch.UpConversion;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.segment.SegmentFiles;
+import io.odradek.tools.cli.CommandException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Writes a segment that has messages of formats 0 or 1 anew in format 2. Every entry becomes one batch, so that all replicas
+ * have their batches begin at the same offsets, wherever their segments do. Confined.
+ */
+final class LegacySegmentConverter {
+
+    /** Small messages grow to thrice their size, and no segment may have 2 GiB. */
+    private static final int SEGMENT_BYTES = 1 << 30;
+
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    private final Disk disk;
+    private final PartitionDirectory from;
+    private final Path to;
+    private int epoch = BatchFormat.NO_LEADER_EPOCH;
+    private long nextOffset;
+
+    LegacySegmentConverter(Disk disk, PartitionDirectory from, Path to) {
+        this.disk = disk;
+        this.from = from;
+        this.to = to;
+    }
+
+    /** Apache Kafka forgets a log's epochs when it appends an old message, so only what lies before them is searched. */
+    static boolean isLegacy(Disk disk, PartitionDirectory partitionDir, long base) throws IOException {
+        try (DiskFile file = partitionDir.open(disk, base)) {
+            SegmentEntryCursor segmentEntryCursor = new SegmentEntryCursor(file, 0);
+            while (segmentEntryCursor.next()) {
+                if (segmentEntryCursor.isLegacy()) {
+                    return true;
+                }
+                if (partitionDir.epochAt(segmentEntryCursor.lastOffset()) >= 0) {
+                    break;
+                }
+            }
+            // Before 2.1 it did not forget.
+            SegmentEntryCursor tail = new SegmentEntryCursor(file, partitionDir.lastIndexed(disk, base));
+            while (tail.next()) {
+                if (tail.isLegacy()) {
+                    return tail.isCrcValid();
+                }
+            }
+            return false;
+        }
+    }
+
+    /** Converts the first {@code bytes} of a segment; returns how many segments that made. */
+    int convert(long base, long bytes) throws IOException {
+        Path source = from.file(base, SegmentFiles.LOG);
+        try (DiskFile file = from.open(disk, base)) {
+            SegmentEntryCursor segmentEntryCursor = new SegmentEntryCursor(file, 0);
+            int segmentCount = 0;
+            nextOffset = base;
+            for (boolean more = segmentEntryCursor.next(); more; segmentCount++) {
+                Path target = SegmentFiles.of(to, nextOffset, SegmentFiles.LOG);
+                more = write(segmentEntryCursor, bytes, target);
+                // Format 0 has no timestamps: retention goes by the file's.
+                Files.setLastModifiedTime(target, Files.getLastModifiedTime(source));
+            }
+            if (segmentEntryCursor.position() != bytes) {
+                throw new MalformedRecordException("no whole message at position " + segmentEntryCursor.position());
+            }
+            return segmentCount;
+        } catch (MalformedRecordException e) {
+            throw new CommandException(
+                    "%s cannot be converted at offset %d: %s. Put another replica's folder in the place of this one, or move it away, and survey again."
+                            .formatted(source, nextOffset, e.getMessage()),
+                    e);
+        }
+    }
+
+    /** Whether entries are left for another segment. */
+    private boolean write(SegmentEntryCursor segmentEntryCursor, long bytes, Path target) throws IOException {
+        try (DiskFile file = disk.open(target, Disk.Mode.CREATE)) {
+            ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+            boolean more = true;
+            for (long size = 0; more && size < SEGMENT_BYTES; more = segmentEntryCursor.next() && segmentEntryCursor.position() < bytes) {
+                if (!segmentEntryCursor.isCrcValid()) {
+                    throw new MalformedRecordException("a checksum does not fit");
+                }
+                epoch = Math.max(epoch, Math.max(segmentEntryCursor.epoch(), from.epochAt(segmentEntryCursor.lastOffset())));
+                ByteBuffer batch = segmentEntryCursor.isLegacy() ? batchOf(segmentEntryCursor.bytes()) : segmentEntryCursor.bytes();
+                size += batch.remaining();
+                if (batch.remaining() <= buffer.remaining()) {
+                    buffer.put(batch);
+                } else {
+                    file.write(new ByteBuffer[] {buffer.flip(), batch}, file.size());
+                    buffer.clear();
+                }
+                nextOffset = segmentEntryCursor.lastOffset() + 1;
+            }
+            file.write(buffer.flip(), file.size());
+            file.sync();
+            return more;
+        }
+    }
+
+    private ByteBuffer batchOf(ByteBuffer entry) {
+        MessageSetReader messages = new MessageSetReader(entry, Integer.MAX_VALUE, UpConversion.UNPACKED_BYTES_MAX);
+        BatchBuilder batch = new BatchBuilder().leaderEpoch(epoch);
+        long first = 0;
+        while (messages.next()) {
+            if (batch.count() == 0) {
+                first = messages.offset();
+                batch.baseOffset(first).compression(messages.compression());
+                if (messages.timestampType() == TimestampType.LOG_APPEND_TIME) {
+                    batch.appendTime(messages.timestamp());
+                }
+            }
+            if (messages.offset() < nextOffset) {
+                throw new MalformedRecordException("offsets go back to " + messages.offset());
+            }
+            batch.addAt(
+                    Math.toIntExact(messages.offset() - first),
+                    messages.timestamp(),
+                    messages.key(),
+                    messages.value(),
+                    List.of());
+            nextOffset = messages.offset() + 1;
+        }
+        return batch.build();
+    }
+}

@@ -1,0 +1,75 @@
+package io.odradek.tools.transfer.plan;
+
+import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.offline.OfflineController;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Which dynamic settings go along, and as what. Stateless. */
+final class DynamicConfigMigration {
+
+    private static final String DIFFERENCE = "message.timestamp.difference.max.ms";
+    private static final int MIN_SEGMENT_BYTES = 1 << 20;
+
+    private DynamicConfigMigration() {}
+
+    /** In an order in which what was set by its present name comes later than what stands for a retired one. */
+    static List<MetadataRecord> migrate(List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
+        List<MetadataRecord> migrated = new ArrayList<>();
+        settings.stream()
+                .sorted(Comparator.comparing(setting -> !setting.getKey().endsWith(DIFFERENCE)))
+                .flatMap(setting -> modernize(setting, findings))
+                .forEach(setting -> controller
+                        .objection(setting)
+                        .ifPresentOrElse(
+                                reason -> findings.skipped().add(name(setting) + ": " + reason),
+                                () -> migrated.add(MetadataRecord.newBuilder()
+                                        .setConfig(setting)
+                                        .build())));
+        return migrated;
+    }
+
+    private static Stream<ConfigRecord> modernize(ConfigRecord setting, TransferFindings findings) {
+        String key = setting.getKey();
+        String value = setting.getValue().strip();
+        if (key.endsWith(DIFFERENCE)) {
+            findings.notes().add(name(setting) + " becomes message.timestamp.before.max.ms and .after.max.ms");
+            return Stream.of("before", "after")
+                    .map(side -> setting.toBuilder()
+                            .setKey(key.replace("difference", side))
+                            .build());
+        }
+        if (key.matches("(log\\.)?segment\\.bytes")
+                && value.matches("\\d{1,7}")
+                && Integer.parseInt(value) < MIN_SEGMENT_BYTES) {
+            findings.notes()
+                    .add("%s is raised from %s to %d, the least there is"
+                            .formatted(name(setting), value, MIN_SEGMENT_BYTES));
+            return Stream.of(setting.toBuilder()
+                    .setValue(Integer.toString(MIN_SEGMENT_BYTES))
+                    .build());
+        }
+        if (key.equals("remote.storage.enable") && Boolean.parseBoolean(value)) {
+            findings.losses()
+                    .add("topic %s has records in tiered storage, which cannot be read here: mirror it"
+                            .formatted(setting.getResourceName()));
+            return Stream.empty();
+        }
+        return Stream.of(setting);
+    }
+
+    static String name(ConfigRecord setting) {
+        String name = setting.getResourceName();
+        String resource = setting.getResourceType() == MetadataRecordFactory.TOPIC
+                ? "topic " + name
+                : name.isEmpty()
+                        ? "all brokers"
+                        : ("broker " + name)
+                                .replaceFirst("^broker 32/", "group ")
+                                .replaceFirst("^broker 16/", "client metrics ");
+        return setting.getKey() + " of " + resource;
+    }
+}

@@ -1,0 +1,65 @@
+package io.odradek.tools.transfer.plan;
+
+import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.ProducerIdsRecord;
+import io.odradek.wire.control.metadata.QuotaEntityPart;
+import io.odradek.wire.control.metadata.TopicRecord;
+import io.odradek.wire.control.metadata.Uuid;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Ids and records of our metadata log, as far as several parts of a transfer make them. Stateless. */
+public final class MetadataRecordFactory {
+
+    public static final int TOPIC = 2;
+    public static final int BROKER = 4;
+
+    private MetadataRecordFactory() {}
+
+    public static Uuid id(UUID id) {
+        return Uuid.newBuilder()
+                .setMost(id.getMostSignificantBits())
+                .setLeast(id.getLeastSignificantBits())
+                .build();
+    }
+
+    public static UUID id(Uuid id) {
+        return new UUID(id.getMost(), id.getLeast());
+    }
+
+    /** The same on every node. Its text never begins with a dash. */
+    public static UUID derived(String name) {
+        UUID id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+        return new UUID(id.getMostSignificantBits() & Long.MAX_VALUE, id.getLeastSignificantBits());
+    }
+
+    public static MetadataRecord topic(String name, Uuid id) {
+        return MetadataRecord.newBuilder()
+                .setTopic(TopicRecord.newBuilder().setName(name).setTopicId(id))
+                .build();
+    }
+
+    /** @param value null removes it */
+    public static MetadataRecord config(int type, String resource, String key, @Nullable String value) {
+        ConfigRecord.Builder config = ConfigRecord.newBuilder()
+                .setResourceType(type)
+                .setResourceName(resource)
+                .setKey(key);
+        return MetadataRecord.newBuilder()
+                .setConfig(value == null ? config : config.setValue(value))
+                .build();
+    }
+
+    public static MetadataRecord nextProducerId(long id) {
+        return MetadataRecord.newBuilder()
+                .setProducerIds(ProducerIdsRecord.newBuilder().setNextProducerId(id))
+                .build();
+    }
+
+    public static QuotaEntityPart entity(String type, @Nullable String name) {
+        QuotaEntityPart.Builder part = QuotaEntityPart.newBuilder().setType(type);
+        return (name == null ? part : part.setName(name)).build();
+    }
+}

@@ -1,0 +1,51 @@
+package io.odradek.tools.transfer.plan;
+
+import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.offline.OfflineController;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+
+/** Reports the settings that an export loses because Apache Kafka does not have them. Stateless. */
+public final class OdradekOnlyConfigs {
+    private static final String FLUSH_POLICY = "log.flush.policy";
+
+    private OdradekOnlyConfigs() {}
+
+    /** The dynamic settings that Apache Kafka has. */
+    static List<ConfigRecord> without(List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
+        List<ConfigRecord> shared = new ArrayList<>();
+        for (ConfigRecord setting : settings) {
+            if (controller.isOwnSetting(setting.getKey())) {
+                findings.skipped().add(DynamicConfigMigration.name(setting) + reason(setting.getKey()));
+            } else {
+                shared.add(setting);
+            }
+        }
+        return shared;
+    }
+
+    /** Those of a node's {@code server.properties}, and the behaviour that needs no setting here. */
+    public static void check(Properties node, ClusterTransferPlan plan, OfflineController controller, TransferFindings findings) {
+        node.stringPropertyNames().stream()
+                .filter(controller::isOwnSetting)
+                .sorted()
+                .forEach(key -> findings.skipped().add(key + " of this node" + reason(key)));
+        if (!node.containsKey(FLUSH_POLICY)) {
+            findings.skipped().add("the default " + FLUSH_POLICY + "=sync" + reason(FLUSH_POLICY));
+        }
+        if (!plan.shareGroups().isEmpty()) {
+            findings.notes()
+                    .add("Apache Kafka ignores the header delivery.time: share groups get delayed records at once");
+        }
+    }
+
+    private static String reason(String key) {
+        return ": Apache Kafka has no such setting"
+                + switch (key) {
+                    case "delivery.delay.ms" -> ", and delivers all records at once";
+                    case FLUSH_POLICY -> ", and acknowledges records without an fsync";
+                    default -> "";
+                };
+    }
+}

@@ -1,0 +1,60 @@
+package io.odradek.tools.web;
+
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.RequestParams;
+import io.odradek.tools.web.http.ConsoleException;
+import io.odradek.tools.web.messages.MessageBrowser;
+import io.odradek.tools.web.pages.AclPages;
+import io.odradek.tools.web.pages.ClusterPages;
+import io.odradek.tools.web.pages.ConfigPages;
+import io.odradek.tools.web.pages.ExplainPage;
+import io.odradek.tools.web.pages.GroupPages;
+import io.odradek.tools.web.pages.QuotaPages;
+import io.odradek.tools.web.pages.TopicPages;
+import io.odradek.tools.web.pages.UserPages;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+
+/** Everything that the pages can ask of the cluster. No GET changes anything. */
+final class ConsoleRoutes {
+    interface Route {
+        Object handle(UserContext context, RequestParams params) throws ExecutionException, InterruptedException;
+    }
+
+    private final Map<String, Route> routes = new HashMap<>();
+
+    ConsoleRoutes() {
+        var messageBrowser = new MessageBrowser();
+        routes.put("GET /api/cluster", (context, _) -> ClusterPages.overview(context));
+        routes.put("GET /api/quorum", (context, _) -> ClusterPages.quorum(context));
+        routes.put("GET /api/topics", TopicPages::list);
+        routes.put("POST /api/topics", TopicPages::create);
+        routes.put("GET /api/topic", TopicPages::partitions);
+        routes.put("POST /api/topic/delete", TopicPages::delete);
+        routes.put("POST /api/messages", messageBrowser::search);
+        routes.put("GET /api/message", messageBrowser::open);
+        routes.put("POST /api/produce", MessageBrowser::produce);
+        routes.put("GET /api/groups", GroupPages::list);
+        routes.put("GET /api/group", GroupPages::describe);
+        routes.put("GET /api/group/reset", GroupPages::plan);
+        routes.put("POST /api/group/reset", GroupPages::reset);
+        routes.put("GET /api/configs", ConfigPages::list);
+        routes.put("POST /api/configs", ConfigPages::alter);
+        routes.put("GET /api/users", UserPages::list);
+        routes.put("POST /api/users", UserPages::alter);
+        routes.put("GET /api/acls", AclPages::list);
+        routes.put("POST /api/acls", AclPages::alter);
+        routes.put("GET /api/quotas", QuotaPages::list);
+        routes.put("POST /api/quotas", QuotaPages::alter);
+        routes.put("POST /api/explain", new ExplainPage()::handle);
+    }
+
+    Route find(String methodAndPath) {
+        Route route = routes.get(methodAndPath);
+        if (route == null) {
+            throw new ConsoleException(404, "This console knows no such request: reload the page.");
+        }
+        return route;
+    }
+}

@@ -1,0 +1,67 @@
+package io.odradek.tools.web;
+
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.web.http.ConsoleException;
+import java.util.Objects;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Says what went wrong as a status and a sentence. */
+final class HttpErrorMapper {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpErrorMapper.class);
+
+    private HttpErrorMapper() {}
+
+    static ConsoleException of(Exception failure) {
+        Throwable cause = Launcher.cause(failure);
+        String message = Objects.toString(cause.getMessage(), cause.getClass().getSimpleName());
+        return switch (cause) {
+            case ConsoleException error -> error;
+            case CommandException _ -> ConsoleException.invalid(message);
+            case AuthorizationException denied ->
+                new ConsoleException(
+                        403,
+                        "The ACLs of %s do not allow this user that: ask an administrator for one that does."
+                                .formatted(resource(denied)));
+            case AuthenticationException _ ->
+                new ConsoleException(
+                        502,
+                        "The cluster refused the console's connection (%s): sign in again, or check console.client.config."
+                                .formatted(message));
+            case SecurityDisabledException _ ->
+                new ConsoleException(
+                        409,
+                        "This cluster has no ACLs, and everybody may do everything: set authorizer.class.name to have them.");
+            case UnknownTopicOrPartitionException _, GroupIdNotFoundException _ -> new ConsoleException(404, message);
+            case TimeoutException _ ->
+                new ConsoleException(
+                        504,
+                        "The cluster did not answer in time, though a change may still take effect: see Explain, or look again.");
+            case RetriableException _ -> new ConsoleException(503, message);
+            case ApiException _ -> ConsoleException.invalid(message);
+            default -> {
+                LOG.warn("The console could not answer a request", failure);
+                yield new ConsoleException(500, "The console could not answer: the node's log has the cause.");
+            }
+        };
+    }
+
+    private static String resource(AuthorizationException denied) {
+        return switch (denied) {
+            case TopicAuthorizationException _ -> "the topic";
+            case GroupAuthorizationException _ -> "the group";
+            default -> "the cluster";
+        };
+    }
+}

@@ -1,0 +1,61 @@
+package io.odradek.tools.web.access;
+
+import io.odradek.tools.web.http.ConsoleException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Who is signed in, by token. Thread-safe by its monitor. */
+final class ConsoleSessions {
+    static final int PER_USER = 8;
+    static final int TOTAL = 256;
+    static final long IDLE_MS = 30 * 60_000;
+    static final long MAX_AGE_MS = 12 * 60 * 60_000;
+
+    /** @param verifiedMs when the cluster last accepted the password */
+    record Session(ConsoleCredentials credentials, long createdMs, long usedMs, long verifiedMs) {}
+
+    private final SecureRandom random = new SecureRandom();
+    private final Map<String, Session> byToken = new LinkedHashMap<>();
+
+    /** A user with too many loses the oldest, and never takes another user's place. */
+    synchronized String open(ConsoleCredentials credentials, long nowMs) {
+        expire(nowMs);
+        List<String> userTokens = byToken.entrySet().stream()
+                .filter(e -> e.getValue().credentials.user().equals(credentials.user()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (userTokens.size() >= PER_USER) {
+            byToken.remove(userTokens.getFirst());
+        } else if (byToken.size() >= TOTAL) {
+            throw new ConsoleException(
+                    503, "This console has %d sessions, which is its limit: use another node's.".formatted(TOTAL));
+        }
+        byte[] bytes = new byte[32];
+        random.nextBytes(bytes);
+        String token = HexFormat.of().formatHex(bytes);
+        byToken.put(token, new Session(credentials, nowMs, nowMs, nowMs));
+        return token;
+    }
+
+    synchronized Optional<Session> use(String token, long nowMs) {
+        expire(nowMs);
+        return Optional.ofNullable(
+                byToken.computeIfPresent(token, (_, s) -> new Session(s.credentials, s.createdMs, nowMs, s.verifiedMs)));
+    }
+
+    synchronized void markVerified(String token, long nowMs) {
+        byToken.computeIfPresent(token, (_, s) -> new Session(s.credentials, s.createdMs, s.usedMs, nowMs));
+    }
+
+    synchronized void end(String token) {
+        byToken.remove(token);
+    }
+
+    private void expire(long nowMs) {
+        byToken.values().removeIf(s -> nowMs - s.usedMs >= IDLE_MS || nowMs - s.createdMs >= MAX_AGE_MS);
+    }
+}

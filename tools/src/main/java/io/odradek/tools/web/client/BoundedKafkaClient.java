@@ -1,0 +1,185 @@
+package io.odradek.tools.web.client;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.memory.MemoryPool;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelState;
+import org.apache.kafka.common.network.NetworkReceive;
+import org.apache.kafka.common.network.NetworkSend;
+import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.SendBuilder;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.LogContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Confined to one thread at a time. Single requests to brokers, on the network layer beneath Apache's clients and with its TLS
+ * and SASL. The consumer allocates whatever a response or a compressed record announces, which would end the node, and the admin
+ * client retries a partition without a leader until its timeout, which would stall a page just when it is needed.
+ */
+public final class BoundedKafkaClient implements AutoCloseable {
+    public static final int MAX_RESPONSE_BYTES = 8 << 20;
+    static final String CLIENT_ID = "odradek-console";
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long POLL_MS = 100;
+
+    private final Metrics metrics = new Metrics();
+    private final ResponseSizeLimit sizeLimit = new ResponseSizeLimit();
+    private final List<String> servers;
+    private final Selector selector;
+    private int correlationId;
+
+    public BoundedKafkaClient(Map<String, String> client) {
+        var config = new AdminClientConfig(client);
+        var log = new LogContext("[" + CLIENT_ID + "] ");
+        servers = config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG);
+        selector = new Selector(
+                NetworkReceive.UNLIMITED,
+                Selector.NO_IDLE_TIMEOUT_MS,
+                metrics,
+                Time.SYSTEM,
+                CLIENT_ID,
+                Map.of(),
+                false,
+                false,
+                ClientUtils.createChannelBuilder(config, Time.SYSTEM, log),
+                sizeLimit,
+                log);
+    }
+
+    /** The first of {@code bootstrap.servers} that answers, connected and authenticated. */
+    public Node bootstrap() {
+        var failure = new NetworkException("bootstrap.servers is empty: set it in console.client.config.");
+        for (String server : servers) {
+            var node = new Node(-1, Utils.getHost(server), Utils.getPort(server));
+            try {
+                connect(node);
+                return node;
+            } catch (IOException e) {
+                failure = unreachable(node, e);
+            }
+        }
+        throw failure;
+    }
+
+    /**
+     * @param version one that every release of Odradek speaks
+     * @throws RecordBatchTooLargeException where the response is too large to be read
+     */
+    public <R extends ApiMessage> R send(Node node, ApiMessage request, int version, Class<R> response) {
+        var header = new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, CLIENT_ID, correlationId++);
+        try {
+            connect(node);
+            selector.send(new NetworkSend(address(node), SendBuilder.buildRequestSend(header, request)));
+            await(node, () -> !selector.completedReceives().isEmpty());
+            ByteBuffer payload = selector.completedReceives().iterator().next().payload();
+            selector.clearCompletedReceives();
+            return response.cast(AbstractResponse.parseResponse(payload, header).data());
+        } catch (IOException e) {
+            throw unreachable(node, e);
+        }
+    }
+
+    private void connect(Node node) throws IOException {
+        selector.poll(0); // Notices what the other side has closed meanwhile.
+        if (selector.channel(address(node)) == null) {
+            selector.connect(
+                    address(node),
+                    new InetSocketAddress(node.host(), node.port()),
+                    Selectable.USE_DEFAULT_BUFFER_SIZE,
+                    Selectable.USE_DEFAULT_BUFFER_SIZE);
+            await(
+                    node,
+                    () -> selector.isChannelReady(address(node))
+                            && selector.channel(address(node)).isConnected());
+        }
+    }
+
+    private void await(Node node, BooleanSupplier done) throws IOException {
+        long startNanos = System.nanoTime();
+        do {
+            if (Thread.currentThread().isInterrupted() || System.nanoTime() - startNanos > TIMEOUT_NANOS) {
+                throw new IOException("no answer in time");
+            }
+            selector.poll(POLL_MS);
+            if (sizeLimit.exceeded) {
+                sizeLimit.exceeded = false;
+                selector.close(address(node));
+                throw new RecordBatchTooLargeException(
+                        "The broker's answer has more than the %d MiB that the console reads: use the command-line tools."
+                                .formatted(MAX_RESPONSE_BYTES >> 20));
+            }
+            ChannelState disconnect = selector.disconnected().get(address(node));
+            if (disconnect != null) {
+                if (disconnect.exception() != null) {
+                    throw disconnect.exception();
+                }
+                throw new IOException("connection refused or closed");
+            }
+        } while (!done.getAsBoolean());
+    }
+
+    private NetworkException unreachable(Node node, IOException cause) {
+        selector.close(address(node));
+        return new NetworkException(
+                "The broker at %s cannot be reached (%s): see Explain, or try again."
+                        .formatted(address(node), cause.getMessage()),
+                cause);
+    }
+
+    private static String address(Node node) {
+        return Utils.formatAddress(node.host(), node.port());
+    }
+
+    @Override
+    public void close() {
+        selector.close();
+        metrics.close();
+    }
+
+    /** Denies a response its buffer. The selector's own limit would look like any lost connection. */
+    private static final class ResponseSizeLimit implements MemoryPool {
+        boolean exceeded;
+
+        @Override
+        public @Nullable ByteBuffer tryAllocate(int bytes) {
+            exceeded = bytes > MAX_RESPONSE_BYTES;
+            return exceeded ? null : ByteBuffer.allocate(bytes);
+        }
+
+        @Override
+        public void release(ByteBuffer buffer) {}
+
+        @Override
+        public long size() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public long availableMemory() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public boolean isOutOfMemory() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.odradek.tools.web.client;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+
+/** ListOffsets, once to each leader. A partition whose leader does not tell is left out. */
+public final class OffsetLookup {
+    private static final int VERSION = 7;
+
+    private OffsetLookup() {}
+
+    public static Map<TopicPartition, Long> starts(BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions) {
+        return at(kafka, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
+    }
+
+    /** The high watermarks. */
+    public static Map<TopicPartition, Long> ends(BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions) {
+        return at(kafka, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
+    }
+
+    /** Of the first record of that time or later; -1 where there is none. */
+    public static Map<TopicPartition, Long> at(BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions, long timestamp) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        partitions.stream()
+                .filter(p -> !p.isOffline())
+                .collect(Collectors.groupingBy(ClusterLayout.Partition::requireLeader))
+                .forEach((leader, led) -> {
+                    try {
+                        for (var topic : kafka.send(
+                                        leader, request(led, timestamp), VERSION, ListOffsetsResponseData.class)
+                                .topics()) {
+                            for (var p : topic.partitions()) {
+                                if (p.errorCode() == Errors.NONE.code()) {
+                                    offsets.put(new TopicPartition(topic.name(), p.partitionIndex()), p.offset());
+                                }
+                            }
+                        }
+                    } catch (NetworkException _) {
+                        // Shown as unknown.
+                    }
+                });
+        return offsets;
+    }
+
+    private static ListOffsetsRequestData request(List<ClusterLayout.Partition> partitions, long timestamp) {
+        Map<TopicPartition, ListOffsetsRequestData.ListOffsetsPartition> requested = new HashMap<>();
+        partitions.forEach(p -> requested.put(
+                p.id(),
+                new ListOffsetsRequestData.ListOffsetsPartition()
+                        .setPartitionIndex(p.id().partition())
+                        .setTimestamp(timestamp)));
+        return new ListOffsetsRequestData()
+                .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
+                .setTopics(ListOffsetsRequest.toListOffsetsTopics(requested));
+    }
+}

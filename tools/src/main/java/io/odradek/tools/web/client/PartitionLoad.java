@@ -1,0 +1,45 @@
+package io.odradek.tools.web.client;
+
+import static io.odradek.tools.cli.Json.object;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How large a partition is on its leader and how fast it grows, or the sum of several. Null is unknown. Pure.
+ *
+ * @param end the high watermark
+ * @param rate offsets a second
+ * @param byteRate growth on disk a second
+ */
+public record PartitionLoad(
+        @Nullable Long end,
+        @Nullable Long size,
+        @Nullable Double rate,
+        @Nullable Double byteRate) {
+    public static final PartitionLoad UNKNOWN = new PartitionLoad(null, null, null, null);
+
+    PartitionLoad next(@Nullable Long newEnd, @Nullable Long newSize, long afterMs) {
+        return new PartitionLoad(newEnd, newSize, growth(end, newEnd, afterMs), growth(size, newSize, afterMs));
+    }
+
+    /** What has shrunk, by retention or as a new topic of the same name, tells no rate. */
+    private static @Nullable Double growth(@Nullable Long before, @Nullable Long now, long ms) {
+        return before == null || now == null || now < before || ms <= 0 ? null : (now - before) * 1000.0 / ms;
+    }
+
+    PartitionLoad plus(PartitionLoad other) {
+        return new PartitionLoad(null, sum(size, other.size), sum(rate, other.rate), sum(byteRate, other.byteRate));
+    }
+
+    private static @Nullable Long sum(@Nullable Long a, @Nullable Long b) {
+        return a == null ? b : b == null ? a : Long.valueOf(a + b);
+    }
+
+    private static @Nullable Double sum(@Nullable Double a, @Nullable Double b) {
+        return a == null ? b : b == null ? a : Double.valueOf(a + b);
+    }
+
+    public Object json() {
+        return object("size", size, "rate", rate, "byteRate", byteRate);
+    }
+}

@@ -1,0 +1,65 @@
+package io.odradek.tools.web.client;
+
+import io.odradek.tools.web.http.ConsoleException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.jspecify.annotations.Nullable;
+
+/** One user's view of the cluster. Users share nothing, for ACLs show each another cluster. Thread-safe, as its parts are. */
+public final class UserContext {
+    public static final int TIMEOUT_MS = 15_000;
+
+    private final Map<String, String> client;
+    private final BoundedClientPool clientPool;
+    private final ClusterViewCache clusterView;
+    private @Nullable Admin admin;
+    private boolean closed;
+
+    UserContext(Map<String, String> client, Semaphore sampling) {
+        this.client = client;
+        this.clientPool = new BoundedClientPool(client);
+        this.clusterView = new ClusterViewCache(clientPool, sampling);
+    }
+
+    /** Whether a client needs more than an address to get in. */
+    public boolean isSecured() {
+        return !client.getOrDefault(AdminClientConfig.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT")
+                .strip()
+                .equalsIgnoreCase("PLAINTEXT");
+    }
+
+    public BoundedClientPool clientPool() {
+        return clientPool;
+    }
+
+    public ClusterViewCache clusterView() {
+        return clusterView;
+    }
+
+    public synchronized Admin admin() {
+        if (closed) {
+            throw ConsoleException.busy();
+        }
+        if (admin == null) {
+            Map<String, Object> settings = new HashMap<>(client);
+            settings.put(AdminClientConfig.CLIENT_ID_CONFIG, BoundedKafkaClient.CLIENT_ID);
+            settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
+            settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
+            settings.put(AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG, "");
+            admin = Admin.create(settings);
+        }
+        return admin;
+    }
+
+    synchronized void close() {
+        closed = true;
+        clientPool.close();
+        if (admin != null) {
+            admin.close(Duration.ofMillis(1));
+        }
+    }
+}

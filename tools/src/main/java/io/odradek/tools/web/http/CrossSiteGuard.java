@@ -1,0 +1,34 @@
+package io.odradek.tools.web.http;
+
+import com.sun.net.httpserver.Headers;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Keeps other sites from using a visitor's browser against the console. Pure. */
+public final class CrossSiteGuard {
+    /** A browser sends this across origins only after a preflight, which is never granted. */
+    private static final String CONSOLE_HEADER = "X-Odradek-Console";
+
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[(::1|0:0:0:0:0:0:0:1)])(:\\d{1,5})?");
+
+    private CrossSiteGuard() {}
+
+    /** Against DNS rebinding: a stranger's name that resolves to loopback still shows in {@code Host}. */
+    public static void requireLoopbackHost(Headers request) {
+        if (!LOOPBACK.matcher(Objects.toString(request.getFirst("Host"), "")).matches()) {
+            throw new ConsoleException(
+                    403,
+                    "A console without sign-in answers only under a loopback name: open it as localhost or 127.0.0.1.");
+        }
+    }
+
+    /** Against cross-site request forgery. */
+    public static void requireSameOrigin(Headers request) {
+        String site = request.getFirst("Sec-Fetch-Site");
+        if (!request.containsKey(CONSOLE_HEADER) || (site != null && !site.equals("same-origin"))) {
+            throw new ConsoleException(
+                    403, "Only the console's own pages may ask this: they send the header " + CONSOLE_HEADER + ".");
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.odradek.tools.web.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of a query or a form. One that is empty counts as not given. Pure. */
+public final class RequestParams {
+    private static final int MAX_FIELDS = 32;
+    private static final int MAX_NAME_CHARS = 4096;
+
+    private final Map<String, String> fields = new HashMap<>();
+
+    public RequestParams(@Nullable String encoded) {
+        String[] pairs = Objects.toString(encoded, "").split("&", MAX_FIELDS + 1);
+        if (pairs.length > MAX_FIELDS) {
+            throw ConsoleException.invalid("A request may have %d fields at most.".formatted(MAX_FIELDS));
+        }
+        for (String pair : pairs) {
+            String[] parts = pair.split("=", 2);
+            try {
+                fields.put(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "");
+            } catch (IllegalArgumentException _) {
+                throw ConsoleException.invalid("The request is not URL-encoded: write % as %25.");
+            }
+        }
+    }
+
+    /** As it was sent: blanks count in keys, passwords and the names of groups. */
+    public String exact(String field) {
+        return fields.getOrDefault(field, "");
+    }
+
+    /** Without what pasting leaves around it. */
+    public String text(String field) {
+        return exact(field).replace("\uFEFF", "").strip();
+    }
+
+    public boolean has(String field) {
+        return !text(field).isEmpty();
+    }
+
+    /** As it was sent, and required. */
+    public String name(String field) {
+        String name = exact(field);
+        if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
+            throw ConsoleException.invalid("Give '%s', in at most %d characters.".formatted(field, MAX_NAME_CHARS));
+        }
+        return name;
+    }
+
+    public boolean flag(String field) {
+        return text(field).equalsIgnoreCase("true");
+    }
+
+    /** Thousands may be set off by commas, as the pages show them. */
+    public long number(String field, long min, long max) {
+        String text = text(field);
+        if (text.matches("[-+]?(\\d{1,18}|\\d{1,3}(,\\d{3}){1,5})")) {
+            long number = Long.parseLong(text.replace(",", ""));
+            if (number >= min && number <= max) {
+                return number;
+            }
+        }
+        String range = (min == Long.MIN_VALUE ? "" : " from " + min) + (max == Long.MAX_VALUE ? "" : " to " + max);
+        throw ConsoleException.invalid("'%s' must be a whole number%s, not '%.40s'.".formatted(field, range, text));
+    }
+
+    /** The number of a partition, a node or a page. */
+    public int index(String field) {
+        return (int) number(field, 0, Integer.MAX_VALUE);
+    }
+
+    public <E extends Enum<E>> E choice(String field, Class<E> type) {
+        String word = text(field).replace('-', '_');
+        List<E> known = Stream.of(type.getEnumConstants())
+                // Apache's words for filters and for what it does not know: ANY would delete many ACLs for one.
+                .filter(e -> !Set.of("UNKNOWN", "ANY", "MATCH").contains(e.name()))
+                .toList();
+        return known.stream()
+                .filter(e -> e.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(
+                        () -> ConsoleException.invalid("'%s' must be one of %s, not '%.40s'.".formatted(field, known, word)));
+    }
+
+    /** Lines of {@code name=value}, in their order. */
+    public List<Map.Entry<String, String>> pairs(String field) {
+        List<Map.Entry<String, String>> pairs = new ArrayList<>();
+        text(field).lines().filter(line -> !line.isBlank()).forEach(line -> {
+            String[] parts = line.split("=", 2);
+            if (parts.length < 2 || parts[0].isBlank()) {
+                throw ConsoleException.invalid(
+                        "Each line of '%s' must be name=value, which '%.40s' is not.".formatted(field, line));
+            }
+            pairs.add(Map.entry(parts[0].strip(), parts[1].strip()));
+        });
+        return pairs;
+    }
+}

@@ -1,0 +1,160 @@
+package io.odradek.tools.web.messages;
+
+import static io.odradek.tools.cli.Json.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.LogRecord;
+import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.OffsetLookup;
+import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.RequestParams;
+import io.odradek.tools.web.http.ConsoleException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** The message browser. Thread-safe: one request reads at a time, so one batch at most lies unpacked in the heap. */
+public final class MessageBrowser {
+    private static final long TIME_BUDGET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private enum From {
+        NEWEST,
+        OLDEST,
+        OFFSET,
+        TIME
+    }
+
+    private final Semaphore readPermit = new Semaphore(1, true);
+
+    /** A page. Its {@code rest}, sent as {@code spans}, yields the next one; its {@code tail}, what has been written since. */
+    public Object search(UserContext context, RequestParams params) throws InterruptedException {
+        return withReadPermit(context, params, log -> page(log, params));
+    }
+
+    /** One record, with its headers. */
+    public Object open(UserContext context, RequestParams params) throws InterruptedException {
+        long offset = params.number("offset", 0, Long.MAX_VALUE);
+        var span = new SearchRange(params.index("partition"), offset, offset + 1);
+        return withReadPermit(
+                context,
+                params,
+                log ->
+                        RecordSearch.run(new SearchRangeReader(log, _ -> true, true, () -> false), List.of(span), false)
+                                .found()
+                                .stream()
+                                .findFirst()
+                                .orElseThrow(() -> new ConsoleException(
+                                        404, "There is no record at offset %d: search again.".formatted(offset)))
+                                .json());
+    }
+
+    public static Object produce(UserContext context, RequestParams params) {
+        byte[] key = key(params);
+        byte[] value = InputEncoding.bytes(params, "value");
+        var headers = params.pairs("headers").stream()
+                .map(h -> new LogRecord.Header(h.getKey(), UTF_8.encode(h.getValue())))
+                .toList();
+        ByteBuffer batch = new BatchBuilder()
+                .add(System.currentTimeMillis(), wrap(key), wrap(value), headers)
+                .build();
+        return withLog(context, params, log -> {
+            int partition = params.has("partition")
+                    ? params.index("partition")
+                    : key != null
+                            ? log.partitionOf(key)
+                            : ThreadLocalRandom.current()
+                                    .nextInt(log.topic().partitions().size());
+            return object("partition", partition, "offset", log.append(partition, batch));
+        });
+    }
+
+    private static Object page(ConsoleTopicClient log, RequestParams params) {
+        From from = params.has("from") ? params.choice("from", From.class) : From.NEWEST;
+        List<SearchRange> requested = params.has("spans") ? SearchRange.parse(params.text("spans")) : firstSpans(log, params, from);
+        var partitions = requested.stream()
+                .map(span -> log.topic().partition(span.partition()))
+                .toList();
+        var ends = OffsetLookup.ends(log.kafka(), partitions);
+        var starts = from == From.TIME && !params.has("spans")
+                ? OffsetLookup.at(log.kafka(), partitions, params.number("time", 0, Long.MAX_VALUE))
+                : OffsetLookup.starts(log.kafka(), partitions);
+        List<SearchRange> spans = new ArrayList<>();
+        List<SearchRange> tail = new ArrayList<>();
+        List<Integer> unreachable = new ArrayList<>();
+        for (SearchRange span : requested) {
+            TopicPartition id = log.topic().partition(span.partition()).id();
+            Long start = starts.get(id);
+            Long end = ends.get(id);
+            if (start == null || end == null) {
+                unreachable.add(span.partition());
+                tail.add(span);
+            } else {
+                spans.add(span.within(start < 0 ? end : start, end));
+                tail.add(new SearchRange(span.partition(), end, SearchRange.OPEN));
+            }
+        }
+        long startNanos = System.nanoTime();
+        var reader = new SearchRangeReader(
+                log,
+                new RecordSearchFilter(key(params), params.exact("contains")),
+                false,
+                () -> System.nanoTime() - startNanos > TIME_BUDGET_NANOS);
+        var result = RecordSearch.run(reader, spans, from == From.NEWEST);
+        return object(
+                "rows",
+                result.found().stream().map(RecordExcerpt::json).toList(),
+                "rest",
+                SearchRange.write(result.remaining()),
+                "tail",
+                SearchRange.write(tail),
+                "scanned",
+                reader.records(),
+                "unreachable",
+                unreachable);
+    }
+
+    /** A key's likely partition comes first; the others follow, for clients hash in different ways. */
+    private static List<SearchRange> firstSpans(ConsoleTopicClient log, RequestParams params, From from) {
+        long offset = from == From.OFFSET ? params.number("offset", 0, Long.MAX_VALUE) : 0;
+        if (params.has("partition")) {
+            return List.of(new SearchRange(params.index("partition"), offset, SearchRange.OPEN));
+        }
+        byte[] key = key(params);
+        int first = key == null ? 0 : log.partitionOf(key);
+        int count = log.topic().partitions().size();
+        return IntStream.range(0, count)
+                .mapToObj(i -> new SearchRange((first + i) % count, offset, SearchRange.OPEN))
+                .toList();
+    }
+
+    private Object withReadPermit(UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work) throws InterruptedException {
+        if (!readPermit.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+            throw ConsoleException.busy();
+        }
+        try {
+            return withLog(context, params, work);
+        } finally {
+            readPermit.release();
+        }
+    }
+
+    private static Object withLog(UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work) {
+        return context.clientPool().use(link -> work.apply(new ConsoleTopicClient(link, ClusterLayout.topic(link, params.name("topic")))));
+    }
+
+    private static byte @Nullable [] key(RequestParams params) {
+        return params.exact("key").isEmpty() ? null : InputEncoding.bytes(params, "key");
+    }
+
+    private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
+    }
+}

@@ -1,0 +1,51 @@
+package io.odradek.tools.web.messages;
+
+import io.odradek.tools.web.http.ConsoleException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Offsets of a partition, {@code to} excluded. The browser keeps those yet to be read, so the node keeps nothing. Pure. */
+record SearchRange(int partition, long from, long to) {
+    /** Beyond every log's end. */
+    static final long OPEN = 999_999_999_999_999_999L;
+
+    private static final Pattern FORM = Pattern.compile("(\\d{1,9}):(\\d{1,18})-(\\d{0,18})");
+
+    boolean isEmpty() {
+        return from >= to;
+    }
+
+    SearchRange within(long start, long end) {
+        return new SearchRange(partition, Math.max(from, start), Math.min(to, end));
+    }
+
+    static String write(Collection<SearchRange> spans) {
+        return spans.stream()
+                .map(s -> s.partition + ":" + s.from + "-" + (s.to == OPEN ? "" : s.to))
+                .collect(Collectors.joining(","));
+    }
+
+    static List<SearchRange> parse(String text) {
+        Map<Integer, SearchRange> spans = new LinkedHashMap<>();
+        for (String part : text.split(",")) {
+            Matcher m = FORM.matcher(part);
+            if (!m.matches()) {
+                throw ConsoleException.invalid(
+                        "'spans' must be partition:from-to, separated by commas: start the search again.");
+            }
+            int partition = Integer.parseInt(m.group(1));
+            spans.put(
+                    partition,
+                    new SearchRange(
+                            partition,
+                            Long.parseLong(m.group(2)),
+                            m.group(3).isEmpty() ? OPEN : Long.parseLong(m.group(3))));
+        }
+        return List.copyOf(spans.values());
+    }
+}

@@ -1,0 +1,78 @@
+package io.odradek.tools.explain;
+
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.MissingFact;
+import io.odradek.tools.explain.facts.LogFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.explain.facts.ClusterSample;
+import io.odradek.tools.explain.facts.ConfigFacts;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+
+/** Facts for a test: three healthy nodes, until it says otherwise. */
+final class FactsFixture {
+    static final SuggestedCommands COMMANDS = new SuggestedCommands("bin", "b1:9092", null);
+
+    final Map<Integer, BrokerFacts> brokers = new TreeMap<>();
+    final List<PartitionFacts> partitions = new ArrayList<>();
+    final Map<String, ConfigFacts> topics = new HashMap<>();
+    final List<MissingFact> gaps = new ArrayList<>();
+    QuorumFacts quorum = voters(0, 0, 0);
+    ClusterSample before = ClusterSample.NONE;
+    ClusterSample after = ClusterSample.NONE;
+    LogFacts logs = LogFacts.NONE;
+
+    FactsFixture() {
+        IntStream.rangeClosed(1, 3).forEach(id -> broker(id, false, Reachability.ANSWERS, Map.of()));
+    }
+
+    static QuorumFacts voters(long... behindMs) {
+        return new QuorumFacts.Available(
+                1,
+                IntStream.range(0, behindMs.length)
+                        .mapToObj(i -> new QuorumFacts.Voter(i + 1, behindMs[i]))
+                        .toList(),
+                Map.of());
+    }
+
+    void broker(int id, boolean fenced, Reachability reach, Map<String, String> settings) {
+        brokers.put(id, new BrokerFacts(id, new NodeAddress("b" + id, 9092), fenced, reach, new ConfigFacts(settings, Set.of())));
+    }
+
+    TopicPartition partition(String topic, int minIsr, List<Integer> replicas, Integer... isr) {
+        TopicPartition id = new TopicPartition(topic, 0);
+        partitions.add(new PartitionFacts(
+                id,
+                isr.length == 0 ? -1 : isr[0],
+                replicas,
+                List.of(isr),
+                isr.length == 0 ? replicas.subList(0, 1) : List.of()));
+        topics.put(topic, new ConfigFacts(Map.of("min.insync.replicas", "" + minIsr), Set.of()));
+        return id;
+    }
+
+    DiagnosisRules rules() {
+        return new DiagnosisRules(
+                new ClusterFacts(List.copyOf(brokers.values()), quorum, partitions, topics, before, after, logs, gaps),
+                COMMANDS);
+    }
+
+    /** The causes of warnings and problems, the latter with a mark. */
+    static String alarms(List<Finding> findings) {
+        return findings.stream()
+                .filter(one -> one.severity() != Severity.OK)
+                .map(one -> one.cause() + (one.severity() == Severity.PROBLEM ? "!" : ""))
+                .collect(Collectors.joining(" "));
+    }
+}
